@@ -23,7 +23,7 @@ import numpy as np
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))  # the program itself tells which lines are events
 
-from ha_report.incident.model.core import InputFile  # noqa: E402 - found by the line above
+from ha_report.cluster.model.core import InputFile  # noqa: E402 - found by the line above
 from parsers.logs.log_file import read_log  # noqa: E402
 from parsers.logs.parsed_log import ParsedLog  # noqa: E402
 

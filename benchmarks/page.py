@@ -19,8 +19,8 @@ from selenium import webdriver
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))
 
-from ha_report.incident.incident import Incident  # noqa: E402 -- a script of the checkout, which the line above makes importable
-from ha_report.incident.model.core import Event  # noqa: E402 -- as above
+from ha_report.cluster.cluster_data import Incident  # noqa: E402 -- a script of the checkout, which the line above makes importable
+from ha_report.cluster.model.core import Event  # noqa: E402 -- as above
 from reports.content.build_report import build_report  # noqa: E402 -- as above
 from reports.html import page as html  # noqa: E402 -- as above
 from tests.browser.driver import started  # noqa: E402 -- as above

@@ -22,7 +22,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from ha_report.audit.resource_components import ResourceComponents
 from ha_report.audit.simulate_failure import is_tie
 from ha_report.audit.simulated_cluster import Baseline, instances_of
-from ha_report.incident.model.core import base_name
+from ha_report.cluster.model.core import base_name
 from ha_report.placement import what_if
 from ha_report.placement.model import ResourceKind
 from parsers.configuration import cib_tree

@@ -19,10 +19,10 @@ from typing import TYPE_CHECKING, BinaryIO, NamedTuple
 
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive_file
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import UNPACKED_AS, InputFile
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import first_names
-from ha_report.incident.grouping import grouped
-from ha_report.incident.model.core import UNPACKED_AS, InputFile
 from parsers.source_files import MemberChoice, files_of
 
 if TYPE_CHECKING:

@@ -7,16 +7,16 @@ from datetime import tzinfo
 from pathlib import Path
 
 from collectors.archives.limits import UnpackLimits
+from ha_report.cluster.build import build, covered_period, zone_of
+from ha_report.cluster.cluster_data import ALL_TIMES, Incident, Readings, Window
+from ha_report.cluster.model.core import EMPTY_FILE, NOT_IN_BUNDLE, OUTSIDE_WINDOW, PARTLY_READ, InputFile
+from ha_report.cluster.requested_window import AskedWindow
+from ha_report.diagnosis.causes.symptom_search import has_error
 from ha_report.diagnosis.chosen_cluster import select_cluster
-from ha_report.diagnosis.investigation.symptom_search import has_error
 from ha_report.errors import NothingToRead, ReversedWindow
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import first_names
 from ha_report.files.destination import NoTemporaryDirectory, temporary_folder
-from ha_report.incident.build import build, covered_period, zone_of
-from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
-from ha_report.incident.model.core import EMPTY_FILE, NOT_IN_BUNDLE, OUTSIDE_WINDOW, PARTLY_READ, InputFile
-from ha_report.incident.requested_window import AskedWindow
 from ha_report.masking.log_sieve import sift
 from ha_report.open_sources import (
     BEYOND_LIMIT,

@@ -1,10 +1,10 @@
 """Diagnoses an incident, builds its report and masks the result."""
 
 from ha_report import __version__
+from ha_report.cluster.cluster_data import Incident
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
-from ha_report.disruptions.model import Disruption
-from ha_report.incident.incident import Incident
+from ha_report.incidents.model import Disruption
 from ha_report.masking.mask import Mask
 from ha_report.page_logs.gather import all_logs, logs_around_incidents
 from reports.content.build_report import build_report

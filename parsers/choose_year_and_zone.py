@@ -7,10 +7,10 @@ from datetime import timedelta, tzinfo
 from functools import cache
 from itertools import chain, pairwise
 
-from ha_report.incident.incident import Readings
-from ha_report.incident.model.core import Event
-from ha_report.incident.time_order import known_times
-from ha_report.incident.time_tolerances import CLOCK_STEPPED_BACK
+from ha_report.cluster.cluster_data import Readings
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.time_order import known_times
+from ha_report.cluster.time_tolerances import CLOCK_STEPPED_BACK
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
 from parsers.file_kinds import BundleFile

@@ -10,10 +10,10 @@ from datetime import tzinfo
 from functools import lru_cache, partial
 from pathlib import Path
 
-from ha_report.incident.incident import FileFacts, Readings
-from ha_report.incident.model.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
-from ha_report.incident.model.core import CLUSTER_STOPPED, PARTLY_READ, Evidence, InputFile, Snapshot, Source
-from ha_report.incident.model.node_system import SystemFacts
+from ha_report.cluster.cluster_data import FileFacts, Readings
+from ha_report.cluster.model.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
+from ha_report.cluster.model.core import CLUSTER_STOPPED, PARTLY_READ, Evidence, InputFile, Snapshot, Source
+from ha_report.cluster.model.node_system import SystemFacts
 from ha_report.placement.cluster_model import ClusterModel
 from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
 from parsers.configuration import cib_tree

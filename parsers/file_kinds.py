@@ -6,10 +6,8 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from pathlib import Path
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.incident import SecretSource
-from ha_report.incident.lines.service_logs import SERVICE_LOGS_FILE
-from ha_report.incident.model.core import (
+from ha_report.cluster.cluster_data import SecretSource
+from ha_report.cluster.model.core import (
     CLUSTER_STOPPED,
     GATHERED_BY,
     OUTSIDE_WINDOW,
@@ -18,6 +16,8 @@ from ha_report.incident.model.core import (
     WRITTEN_BY_HA_REPORT,
     InputFile,
 )
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.lines.service_logs import SERVICE_LOGS_FILE
 from ha_report.times import SECOND
 from parsers import bundle_layouts
 from parsers.logs.collector_noise import command_output_lines

@@ -9,11 +9,11 @@ from datetime import timedelta, tzinfo
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from ha_report.cluster.cluster_data import ALL_TIMES, FileFacts, Readings, Window
+from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, Source
+from ha_report.cluster.model.node_system import SudoCommand, SystemFacts
 from ha_report.files.compression import is_compressed
 from ha_report.files.rotation import file_order, unrotated
-from ha_report.incident.incident import ALL_TIMES, FileFacts, Readings, Window
-from ha_report.incident.model.core import OUTSIDE_WINDOW, Event, Source
-from ha_report.incident.model.node_system import SudoCommand, SystemFacts
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import instant
 from parsers.bundle_layouts import OUTPUT

@@ -4,8 +4,8 @@ from collections.abc import Callable, Sequence
 from importlib import import_module
 from typing import Any
 
+from ha_report.cluster.model.configuration import MachineFacts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import MachineFacts
 from parsers.bundle_layouts import UNITS
 from parsers.recognise import TEXT_SIGNATURES, formats_in
 

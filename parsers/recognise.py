@@ -8,8 +8,8 @@ from collections.abc import Container
 from functools import lru_cache
 from typing import NamedTuple
 
+from ha_report.cluster.model.core import CLUSTER_STOPPED
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import CLUSTER_STOPPED
 
 CLUSTER_CONF = "cluster.conf"
 MANIFEST = "manifest"  # of ha-report's own bundles

@@ -5,9 +5,9 @@ from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from ha_report.cluster.cluster_data import Incident
 from ha_report.files.destination import write_private
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.logs.lines.line_map import in_original_lines
 from reports.content.event_importance import event_columns_of
 from reports.content.report_data import Report
 from reports.exports import events_csv, report_json

@@ -18,7 +18,13 @@ import pytest
 from ha_report.__main__ import GC_THRESHOLD
 from tests.support.paths import ROOT, SHARED, programs_missing
 
-pytest_plugins = ["tests.plugins.quick", "tests.plugins.scheduling", "tests.plugins.suites", "tests.sentences.plugin"]
+pytest_plugins = [
+    "tests.plugins.quick",
+    "tests.plugins.reading",
+    "tests.plugins.scheduling",
+    "tests.plugins.suites",
+    "tests.sentences.plugin",
+]
 collect_ignore = ["data"]  # thousands of folders without a test
 
 os.environ["COLUMNS"] = ""  # readline sets it for the workers, and the program obeys it in a pipe, too

@@ -21,11 +21,11 @@ from babel.messages.pofile import read_po, write_po
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report import translation
+from ha_report.cluster.changes import model
 from ha_report.diagnosis.checks.run import SUBJECTS
-from ha_report.incident.changes import model
-from ha_report.incident.wording.times import _UNITS
 from ha_report.knowledge.base import built_in_symptoms, known_issues
 from ha_report.knowledge.checks import check_texts
+from ha_report.wording.times import _UNITS
 from reports.markdown import details, mermaid_gantt
 from reports.summary import healthy_headline, unexplained_headline
 from reports.terminal import full_view
@@ -45,9 +45,9 @@ CONFIDENCES, SEVERITIES = ("certain", "likely", "possible"), ("error", "warning"
 def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     """Yield the file and the text of each entry of tables, which no call contains."""
     yield "ha_report/translation.py", translation.MISSING_VALUE
-    yield from (("ha_report/incident/wording/times.py", text) for _, text in _UNITS)
+    yield from (("ha_report/wording/times.py", text) for _, text in _UNITS)
     changes = (*model.SENTENCES.values(), *model.SENTENCES_WITH_USER.values(), model.FALLBACK_SENTENCE)
-    yield from (("ha_report/incident/changes/model.py", text) for text in changes)
+    yield from (("ha_report/cluster/changes/model.py", text) for text in changes)
     failed = (*unexplained_headline.FAILURE_TEMPLATES.values(), unexplained_headline.DEFAULT_FAILURE_TEMPLATE)
     yield from (("reports/summary/unexplained_headline.py", text) for text in failed)
     counted = (

@@ -5,14 +5,14 @@ from collections.abc import Iterator
 from ha_report.assistant.answers import LONG_LINE, paged_answer, paged_text, truncate, unknown_name_error
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.audit.audit import audit_of
-from ha_report.disruptions.choice import chosen_disruption
-from ha_report.incident.cluster_config.lookups import configurations
-from ha_report.incident.incident import Window
-from ha_report.incident.lines.line_map import in_original_lines
-from ha_report.incident.model.core import base_name
-from ha_report.incident.reader.line_times import overlaps
-from ha_report.incident.wording.statements import WordedFact, all_facts
+from ha_report.cluster.cluster_data import Window
+from ha_report.cluster.config.lookups import configurations
+from ha_report.cluster.model.core import base_name
+from ha_report.incidents.choice import chosen_disruption
+from ha_report.logs.lines.line_map import in_original_lines
+from ha_report.logs.reader.line_times import overlaps
 from ha_report.reporting import report_on
+from ha_report.wording.statements import WordedFact, all_facts
 from reports.audit import terminal
 from reports.content.report_data import Report
 from reports.markdown import ticket

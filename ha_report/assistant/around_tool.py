@@ -7,9 +7,9 @@ from itertools import islice
 
 from ha_report.assistant.answers import BadArgument, count_fitting, tagged_answer, truncate
 from ha_report.assistant.open_bundle import OpenBundle
-from ha_report.incident.incident import Window
-from ha_report.incident.reader.message import LogMessage
-from ha_report.incident.reader.routine import reports_trouble
+from ha_report.cluster.cluster_data import Window
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.routine import reports_trouble
 from ha_report.times import SECOND
 
 MAX_LINES = 50_000  # in the period

@@ -12,10 +12,10 @@ from collectors.redaction.clean_bundle import BundleCleaner, Unreadable, files_o
 from collectors.redaction.detect import MASK, PRIVATE_KEY, Secret
 from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.pseudonyms import CERTIFICATE, Pseudonyms
+from ha_report.cluster.model.core import EMPTY_FILE, WRITTEN_BY_HA_REPORT, InputFile
 from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed, open_decompressed
 from ha_report.files.destination import create_private_file
-from ha_report.incident.model.core import EMPTY_FILE, WRITTEN_BY_HA_REPORT, InputFile
-from ha_report.incident.reader.text_file import LONGEST_LINE, TextFile, pages_of
+from ha_report.logs.reader.text_file import LONGEST_LINE, TextFile, pages_of
 from parsers.file_kinds import recognise_file
 from parsers.source_files import FoundFile
 

@@ -14,14 +14,14 @@ from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.assistant.answers import BadArgument, truncate, unknown_name_error
 from ha_report.assistant.masked_copies import LineKeepingRedactor, masked_copies
+from ha_report.cluster.cluster_data import Incident, Window
+from ha_report.cluster.config.lookups import known_nodes
 from ha_report.files.destination import temporary_folder
-from ha_report.incident.cluster_config.lookups import known_nodes
-from ha_report.incident.incident import Incident, Window
-from ha_report.incident.reader.input_logs import InputLog, end_of_logs, is_known_log, line_times_of
-from ha_report.incident.reader.line_times import LineTimes
-from ha_report.incident.reader.merged_logs import LogReader
-from ha_report.incident.reader.routine import UsualMessages, learn_baseline
-from ha_report.incident.reader.text_file import TextFile
+from ha_report.logs.reader.input_logs import InputLog, end_of_logs, is_known_log, line_times_of
+from ha_report.logs.reader.line_times import LineTimes
+from ha_report.logs.reader.merged_logs import LogReader
+from ha_report.logs.reader.routine import UsualMessages, learn_baseline
+from ha_report.logs.reader.text_file import TextFile
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident

@@ -17,11 +17,11 @@ from ha_report.assistant.answers import (
 )
 from ha_report.assistant.file_tools import is_scheduler_input, legends
 from ha_report.assistant.open_bundle import OpenBundle
+from ha_report.cluster.cluster_data import ALL_TIMES, Window
+from ha_report.cluster.model.core import Evidence
 from ha_report.files.bundle_format import first_names
-from ha_report.incident.incident import ALL_TIMES, Window
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.reader.text_file import TextFile, TextPage
-from ha_report.incident.reader.twins import twin_key
+from ha_report.logs.reader.text_file import TextFile, TextPage
+from ha_report.logs.reader.twins import twin_key
 from ha_report.times import SECOND
 
 TIME_LIMIT_S = 10

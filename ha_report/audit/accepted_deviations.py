@@ -6,8 +6,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ha_report.errors import UserError
-from ha_report.incident.results.audit import Problem
 from ha_report.knowledge.toml_files import parse_toml
+from ha_report.results.audit import Problem
 from ha_report.translation import Phrase
 
 _STRING_KEYS = ("check", "reason", "resource", "node", "cluster")

@@ -16,13 +16,13 @@ from ha_report.audit.untested_needs import (
     truncated_state_files,
     untested_takeovers,
 )
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import known_nodes
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
-from ha_report.incident.cluster_config.lookups import known_nodes
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.line_map import in_original_lines
-from ha_report.incident.results.audit import Audit, FenceTrial, Problem
-from ha_report.incident.results.check_result import CheckLevel, CheckOutcome, CheckResult
+from ha_report.logs.lines.line_map import in_original_lines
+from ha_report.results.audit import Audit, FenceTrial, Problem
+from ha_report.results.check_result import CheckLevel, CheckOutcome, CheckResult
 from ha_report.times import local_zone, utc
 from ha_report.translation import Phrase, words_in
 

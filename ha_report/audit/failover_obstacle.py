@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.core import Source
 
 
 class FailoverObstacle(NamedTuple):

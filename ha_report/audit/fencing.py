@@ -11,6 +11,11 @@ from ha_report.audit.failover_obstacle import FailoverObstacle, cib_sources
 from ha_report.audit.fence_trial_plan import trial_obstacle
 from ha_report.audit.last_success import device_success_sentences
 from ha_report.audit.simulated_cluster import Baseline
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.cib_tree import Element
+from ha_report.cluster.config.lookups import machine_facts
+from ha_report.cluster.nodes.fence_devices import listed_hosts
+from ha_report.cluster.nodes.node_lookups import agent_on
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     constraints_of,
@@ -22,13 +27,6 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.checks.cluster import allowed_nodes
 from ha_report.diagnosis.checks.fencing import HOST_LISTS, NON_POWER_AGENTS, uses_watchdog_fencing, wrong_targets
-from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.incident.cluster_config.lookups import machine_facts
-from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.fence_devices import listed_hosts
-from ha_report.incident.nodes.node_lookups import agent_on
-from ha_report.incident.results.audit import FenceTrial, FenceTrialResult, Precondition, PreconditionState
-from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on
@@ -37,7 +35,9 @@ from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.model import Node, Role
 from ha_report.placement.reasons.banned_from_node import locations_of
 from ha_report.placement.reasons.reason import configured_id
+from ha_report.results.audit import FenceTrial, FenceTrialResult, Precondition, PreconditionState
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _SBD_AGENTS = ("external/sbd", "fence_sbd")
 _PLUGIN_HOST_PARAMETERS = ("hostlist", "hostname")  # parameters from which the plugins of cluster-glue make their list

@@ -1,16 +1,16 @@
 """Finds when a service last ran on its spare node, and when a fence device last worked."""
 
-from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.event_lookups import results_of, timed_events_of
-from ha_report.incident.history.model import State
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import run_intervals_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import OcfRc
-from ha_report.incident.nodes.fencing import fencing_succeeded
-from ha_report.incident.operations.failed_and_healthy_periods import last_good_run
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.audit import ServiceImpact, ServiceOutcome
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.event_lookups import results_of, timed_events_of
+from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.nodes.fencing import fencing_succeeded
+from ha_report.cluster.operations.failed_and_healthy_periods import last_good_run
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.history.model import State
+from ha_report.history.periods import history_of
+from ha_report.history.run_intervals import run_intervals_of
+from ha_report.results.audit import ServiceImpact, ServiceOutcome
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 

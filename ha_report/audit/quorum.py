@@ -9,15 +9,15 @@ from typing import NamedTuple
 
 from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.audit.simulated_cluster import Baseline
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import corosync_node_list, stack_facts
+from ha_report.cluster.model.configuration import Member, StackFacts
+from ha_report.cluster.model.core import Source
 from ha_report.diagnosis.advice import QUORUM, start_cluster
-from ha_report.incident.cluster_config.lookups import corosync_node_list, stack_facts
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import Member, StackFacts
-from ha_report.incident.model.core import Source
-from ha_report.incident.results.audit import Precondition, PreconditionState
-from ha_report.incident.wording.phrases import listed
 from ha_report.placement.model import Node
+from ha_report.results.audit import Precondition, PreconditionState
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _TWO_NODES = 2
 

@@ -20,9 +20,13 @@ from ha_report.audit.simulate_failure import (
 )
 from ha_report.audit.simulated_cluster import Baseline, Instance
 from ha_report.audit.why_service_is_down import ScenarioExplainer, absent_node_obstacles
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import OcfRc
-from ha_report.incident.results.audit import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import OcfRc
+from ha_report.placement import what_if
+from ha_report.placement.cib.operations import OnFail
+from ha_report.placement.cib_at_time import EvaluatedCib, StateFile, latest_configuration, latest_evaluation, time_of
+from ha_report.placement.model import Node
+from ha_report.results.audit import (
     AuditedService,
     FenceTrial,
     PreconditionState,
@@ -31,12 +35,8 @@ from ha_report.incident.results.audit import (
     ServiceImpact,
     ServiceOutcome,
 )
-from ha_report.incident.wording.phrases import listed
-from ha_report.placement import what_if
-from ha_report.placement.cib.operations import OnFail
-from ha_report.placement.cib_at_time import EvaluatedCib, StateFile, latest_configuration, latest_evaluation, time_of
-from ha_report.placement.model import Node
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _DOWN_OUTCOMES = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED)
 _MAX_WORK = 300_000  # resources times nodes, over all failures of resources: some seconds

@@ -7,8 +7,8 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from ha_report.audit.simulated_cluster import Baseline
-from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.incident.model.core import base_name
+from ha_report.cluster.config.cib_tree import Element
+from ha_report.cluster.model.core import base_name
 from ha_report.placement import what_if
 from ha_report.placement.assignment.assign import fills_all_nodes
 from ha_report.placement.assignment.capacity import placement_strategy

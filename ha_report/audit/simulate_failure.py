@@ -7,14 +7,13 @@ from typing import NamedTuple
 from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.audit.simulated_cluster import Baseline, Instance, instances_of
 from ha_report.audit.untested_needs import untested_takeovers
-from ha_report.diagnosis.investigation.probes.can_start import start_proof
-from ha_report.diagnosis.investigation.probes.spares.all_faults import spare_faults
-from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import OcfRc
-from ha_report.incident.nodes.node_network import network_at
-from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.results.audit import ServiceImpact, ServiceOutcome, StartPrediction
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.cib_tree import Element
+from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.nodes.node_network import network_at
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.diagnosis.probes.can_start import start_proof
+from ha_report.diagnosis.probes.spares.all_faults import spare_faults
 from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail, on_fail_of
 from ha_report.placement.cib.options import is_on
@@ -22,6 +21,7 @@ from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource, ResourceKind
 from ha_report.placement.reasons.reason import SchedulerResult
+from ha_report.results.audit import ServiceImpact, ServiceOutcome, StartPrediction
 
 _MAX_ROUNDS = 8
 

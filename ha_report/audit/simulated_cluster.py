@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement import what_if
 from ha_report.placement.cib.elements import IndexedCib, child, children
 from ha_report.placement.cib.values import is_true

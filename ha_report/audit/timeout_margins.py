@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from ha_report.cluster.cluster_data import Incident
 from ha_report.diagnosis.checks.measurements import NEAR_LIMIT_SHARE, durations_of, has_pandas, pauses_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.audit import Margin
+from ha_report.results.audit import Margin
 
 if TYPE_CHECKING:
     import pandas as pd

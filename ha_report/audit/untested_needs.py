@@ -5,22 +5,22 @@ A service's "needs" are the files, accounts and ports that it uses; `collect` re
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.nodes.access_results import are_needs_tested
+from ha_report.cluster.nodes.feature_release import feature_release
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.diagnosis.checks.cluster import services
-from ha_report.diagnosis.investigation.probes.can_start import inquiry_into, runs_elsewhere
-from ha_report.diagnosis.investigation.probes.inquiry import Inquiry
-from ha_report.diagnosis.investigation.probes.spares.all_faults import spare_faults
-from ha_report.diagnosis.investigation.probes.spares.comparison import SpareComparison
-from ha_report.diagnosis.investigation.probes.spares.file_contents import differing_package_versions
+from ha_report.diagnosis.probes.can_start import inquiry_into, runs_elsewhere
+from ha_report.diagnosis.probes.inquiry import Inquiry
+from ha_report.diagnosis.probes.spares.all_faults import spare_faults
+from ha_report.diagnosis.probes.spares.comparison import SpareComparison
+from ha_report.diagnosis.probes.spares.file_contents import differing_package_versions
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import known_nodes
-from ha_report.incident.grouping import grouped
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.nodes.access_results import are_needs_tested
-from ha_report.incident.nodes.feature_release import feature_release
-from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.nodes.service_needs import needs_of
-from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 # The agents that needs.sh passes over, as they run no service.
 _AGENTS_WITHOUT_NEEDS = lazy_compile(

@@ -4,17 +4,17 @@ from collections.abc import Iterator
 
 from ha_report.audit.failover_obstacle import FailoverObstacle, cib_sources
 from ha_report.audit.simulate_failure import SimulationResult
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_type, primitives_in
 from ha_report.diagnosis.reason_chain.attribute_agents import CONNECTIVITY_AGENTS, attribute_setters
 from ha_report.diagnosis.reason_chain.changes import CHANGE
 from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure, remedies
-from ha_report.incident.cluster_config.lookups import agent_type, primitives_in
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.audit import ServiceImpact, ServiceOutcome
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, without_dependencies
+from ha_report.results.audit import ServiceImpact, ServiceOutcome
 from ha_report.translation import Phrase
 
 # The agent can set a promotion score at any time, and what is not explained is not proven.

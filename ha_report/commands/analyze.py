@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING
 import click
 
 from collectors.archives.limits import UnpackLimits
+from ha_report.cluster.cluster_data import ALL_TIMES, Window
+from ha_report.cluster.requested_window import AskedWindow
 from ha_report.commands import options
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
-from ha_report.disruptions.choice import chosen_disruption
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_atomically
-from ha_report.incident.incident import ALL_TIMES, Window
-from ha_report.incident.requested_window import AskedWindow
+from ha_report.incidents.choice import chosen_disruption
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident, source_base_name
 from ha_report.reporting import report_on

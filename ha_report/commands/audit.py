@@ -11,18 +11,18 @@ from collectors.archives.limits import UnpackLimits
 from ha_report.audit.accepted_deviations import read_deviations
 from ha_report.audit.audit import audit_of, names_of_checks
 from ha_report.audit.fence_trial_plan import power_queries
+from ha_report.cluster.cluster_data import Incident
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.errors import CHECK_FAILED, DestinationExists, NotANode
 from ha_report.files.destination import refuse_links, temporary_folder, write_page
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.audit import Audit, FenceTrial, FenceTrialResult
-from ha_report.incident.results.check_result import CheckLevel
-from ha_report.incident.wording.phrases import shortened
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
+from ha_report.results.audit import Audit, FenceTrial, FenceTrialResult
+from ha_report.results.check_result import CheckLevel
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import shortened
 from reports.audit import json_and_monitoring, sentences, terminal
 from reports.text.language import language_of
 

@@ -10,10 +10,10 @@ from collections.abc import Iterator, Sequence
 from difflib import unified_diff
 from pathlib import Path
 
+from ha_report.cluster.crm_shell.syntax import crm_syntax
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import ItemRecord
 from ha_report.files.destination import write_private
-from ha_report.incident.crm_shell.syntax import crm_syntax
 from parsers.text.xml_tree import parse
 
 CRM_CONFIG = "crm_configure.txt"

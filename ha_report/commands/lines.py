@@ -8,18 +8,18 @@ from itertools import chain
 import click
 
 from collectors.archives.limits import UnpackLimits
+from ha_report.cluster.cluster_data import ALL_TIMES, Incident, Window
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.requested_window import AskedWindow
+from ha_report.cluster.time_tolerances import RECOVERY_SETTLED, TROUBLE_ONSET
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.lines_selection import LineChoice, chosen_messages, landmarks_for, moment_of, neighbours_of
 from ha_report.commands.progress import progress_bar
-from ha_report.disruptions.choice import chosen_disruption, period_of
 from ha_report.errors import ReversedWindow, UserError
 from ha_report.files.bundle_format import first_names
-from ha_report.incident.incident import ALL_TIMES, Incident, Window
-from ha_report.incident.model.core import Source
-from ha_report.incident.reader.merged_logs import thorough_log_reader
-from ha_report.incident.requested_window import AskedWindow
-from ha_report.incident.time_tolerances import RECOVERY_SETTLED, TROUBLE_ONSET
+from ha_report.incidents.choice import chosen_disruption, period_of
+from ha_report.logs.reader.merged_logs import thorough_log_reader
 from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
 from ha_report.reading import read_incident

@@ -6,20 +6,20 @@ from datetime import tzinfo
 from itertools import islice
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident, Window
+from ha_report.cluster.config.lookups import configured_resources, primitives_in
+from ha_report.cluster.model.core import Evidence, Source, base_name
+from ha_report.cluster.time_tolerances import AROUND_WINDOW
 from ha_report.errors import UserError
+from ha_report.evidence.voice import voice_of_resource
 from ha_report.files.bundle_format import first_names
-from ha_report.incident.cluster_config.lookups import configured_resources, primitives_in
-from ha_report.incident.evidence.voice import voice_of_resource
-from ha_report.incident.incident import Incident, Window
-from ha_report.incident.lines.line_map import in_original_lines
-from ha_report.incident.model.core import Evidence, Source, base_name
-from ha_report.incident.reader.input_logs import end_of_logs
-from ha_report.incident.reader.log_text import short_host
-from ha_report.incident.reader.merged_logs import nodes_of, thorough_log_reader
-from ha_report.incident.reader.message import LogMessage
-from ha_report.incident.reader.routine import baseline_beside
-from ha_report.incident.story.build_story import fact_steps
-from ha_report.incident.time_tolerances import AROUND_WINDOW
+from ha_report.incidents.story.build_story import fact_steps
+from ha_report.logs.lines.line_map import in_original_lines
+from ha_report.logs.reader.input_logs import end_of_logs
+from ha_report.logs.reader.log_text import short_host
+from ha_report.logs.reader.merged_logs import nodes_of, thorough_log_reader
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.routine import baseline_beside
 from ha_report.masking.mask import Mask
 from ha_report.masking.masked_messages import masked_messages
 from ha_report.page_logs.packed_files import MAX_FILE_BYTES, masked_files

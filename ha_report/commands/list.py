@@ -5,18 +5,18 @@ from datetime import tzinfo
 import click
 
 from collectors.archives.limits import UnpackLimits
+from ha_report.cluster.cluster_data import Incident, Window
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.diagnosis.engine import findings_of
-from ha_report.disruptions.their_findings import findings_by_number
-from ha_report.incident.incident import Incident, Window
-from ha_report.incident.lines.line_map import in_original_lines
-from ha_report.incident.results.finding import Topic
+from ha_report.incidents.their_findings import findings_by_number
+from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
 from ha_report.reading import read_incident
+from ha_report.results.finding import Topic
 from ha_report.translation import Phrase
 from reports.incident_list import list_output
 from reports.incident_list.availability import availability_of, covered_period

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from collectors.archives.limits import UnpackLimits, limits_of
+from ha_report.cluster.requested_window import AskedWindow
 from ha_report.commands import screen
 from ha_report.errors import ReversedWindow
-from ha_report.incident.requested_window import AskedWindow
 from ha_report.times import local_zone, microseconds, named_zone, parse_time
 from reports.text.language import LANGUAGES, language_of
 

@@ -13,6 +13,8 @@ from pathlib import Path
 import click
 
 from ha_report import validate_symptom_file
+from ha_report.cluster.build import build
+from ha_report.cluster.cluster_data import Readings
 from ha_report.commands import screen
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
@@ -23,8 +25,6 @@ from ha_report.diagnosis.rule_definition import Rule
 from ha_report.diagnosis.rule_summaries import command_synopsis, generic_text, summary
 from ha_report.errors import CHECK_FAILED, UserError
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.build import build
-from ha_report.incident.incident import Readings
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Advice, Step, Symptom
 from ha_report.knowledge.schema import SCHEMA

@@ -12,15 +12,15 @@ import click
 
 from collectors.archives.limits import UnpackLimits
 from ha_report import __version__
+from ha_report.cluster.cluster_data import Incident
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
-from ha_report.disruptions.choice import chosen_disruption
-from ha_report.disruptions.model import Disruption
 from ha_report.errors import CHECK_FAILED
-from ha_report.incident.incident import Incident
+from ha_report.incidents.choice import chosen_disruption
+from ha_report.incidents.model import Disruption
 from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
 from ha_report.reading import read_incident

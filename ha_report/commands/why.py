@@ -6,6 +6,8 @@ from typing import Any, NamedTuple
 import click
 
 from collectors.archives.limits import UnpackLimits
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import base_name
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
@@ -17,10 +19,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.failure_causes import with_failure_causes
 from ha_report.diagnosis.why.placement_answers import up_to_date_answers
 from ha_report.errors import UserError
-from ha_report.incident.history.time_bounds import last_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import base_name
-from ha_report.incident.wording.phrases import listed
+from ha_report.history.time_bounds import last_of
 from ha_report.masking.mask import Mask
 from ha_report.placement.cib_at_time import EvaluatedCib, evaluate_cib, latest_evaluation, scheduler_inputs, state_at
 from ha_report.placement.held_back import instances_by_name
@@ -31,6 +30,7 @@ from ha_report.placement.reasons.reason import PlacementAnswer
 from ha_report.reading import read_incident
 from ha_report.times import instant
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 from reports.terminal.style import Terminal
 
 _MAX_NAMED = 20

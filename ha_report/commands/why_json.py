@@ -4,9 +4,9 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
+from ha_report.cluster.cluster_data import Incident
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.reason_chain.remedies import remedies
-from ha_report.incident.incident import Incident
 from ha_report.masking.mask import Mask
 from ha_report.placement.cib_at_time import EvaluatedCib
 from ha_report.placement.moves import Move

@@ -2,18 +2,18 @@
 
 from typing import NamedTuple
 
-from ha_report.errors import UserError
-from ha_report.incident.build import build
-from ha_report.incident.incident import Readings, Window
-from ha_report.incident.multiple_clusters import (
+from ha_report.cluster.build import build
+from ha_report.cluster.cluster_data import Readings, Window
+from ha_report.cluster.multiple_clusters import (
     DetectedCluster,
     clusters_in,
     readings_by_cluster,
     without_other_clusters,
 )
-from ha_report.incident.wording.phrases import listed
+from ha_report.errors import UserError
 from ha_report.placement.intended_stops import present_state
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 
 class _Severity(NamedTuple):

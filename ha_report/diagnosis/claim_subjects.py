@@ -3,20 +3,20 @@
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
-from ha_report.incident.facts.all_facts import fact_with_id
-from ha_report.incident.facts.effects import with_effects
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import cluster_nodes
-from ha_report.incident.history.model import PeriodCause
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.waiting_resources import waiting_for
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.nodes.departures import quotes_node_loss
-from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Finding, Topic
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.nodes.departures import quotes_node_loss
+from ha_report.cluster.nodes.fencing import fencings
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.model import Failure
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.effects import with_effects
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import cluster_nodes
+from ha_report.history.model import PeriodCause
+from ha_report.history.periods import history_of
+from ha_report.history.waiting_resources import waiting_for
+from ha_report.results.finding import Finding, Topic
 
 
 def affected_resources(incident: Incident, finding: Finding) -> frozenset[str]:

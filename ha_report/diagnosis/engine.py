@@ -12,6 +12,7 @@ from importlib import import_module
 from typing import NamedTuple
 
 import ha_report.diagnosis.rules
+from ha_report.cluster.cluster_data import ALL_TIMES, Incident, Window
 from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.graph import Edge
@@ -21,11 +22,10 @@ from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.disruptions.model import Disruption
-from ha_report.disruptions.their_findings import is_asked_for
-from ha_report.incident.history.last_state import has_outage
-from ha_report.incident.incident import ALL_TIMES, Incident, Window
-from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.history.last_state import has_outage
+from ha_report.incidents.model import Disruption
+from ha_report.incidents.their_findings import is_asked_for
+from ha_report.results.finding import Depth, Finding, Topic
 
 
 class Diagnosis(NamedTuple):

@@ -3,10 +3,10 @@
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
+from ha_report.cluster.cluster_data import Incident
 from ha_report.diagnosis.advice import watch
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Basis, Claim, Depth, Finding, Topic
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
+from ha_report.results.finding import Basis, Claim, Depth, Finding, Topic
 
 
 class Rule(NamedTuple):

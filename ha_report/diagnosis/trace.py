@@ -5,14 +5,14 @@ from collections.abc import Iterator, Sequence
 from enum import Enum
 from itertools import pairwise
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.diagnosis.claim_subjects import affected_resources
 from ha_report.diagnosis.claims.ranking import SEVERITIES, Rank
 from ha_report.diagnosis.engine import Diagnosis
 from ha_report.diagnosis.rule_definition import with_shown_confidence
-from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Finding
 from ha_report.knowledge.confidence import CONFIDENCES
+from ha_report.results.finding import Finding
 from ha_report.times import utc
 
 

@@ -7,6 +7,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report import __version__
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_of, agent_type, known_nodes
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.model.core import COMPLETE, FailedOperation, base_name
+from ha_report.facts.corrected_runs import corrected_downtimes
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.fleet.bundle_sources import BundleDigest
 from ha_report.fleet.index_layout import folder_name
@@ -19,14 +24,9 @@ from ha_report.fleet.tables import (
     NodeLossRow,
     VersionRow,
 )
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type, known_nodes
-from ha_report.incident.facts.corrected_runs import corrected_downtimes
-from ha_report.incident.history.downtime import downtime
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import StackFacts
-from ha_report.incident.model.core import COMPLETE, FailedOperation, base_name
-from ha_report.incident.results.audit import Rehearsal
-from ha_report.incident.results.finding import Finding
+from ha_report.history.downtime import downtime
+from ha_report.results.audit import Rehearsal
+from ha_report.results.finding import Finding
 from ha_report.times import utc
 from reports.content.configuration_table import versions_of
 

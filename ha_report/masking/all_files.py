@@ -8,8 +8,8 @@ from pathlib import Path, PurePath
 
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.settings.sections import has_configuration
+from ha_report.cluster.cluster_data import SecretSource
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from ha_report.incident.incident import SecretSource
 from ha_report.masking.log_sieve import sift_file
 from parsers.logs.parallel import MIN_SIFTED_SIZE
 

@@ -24,11 +24,11 @@ from collectors.redaction.mask_texts import (
     mask_quoted_lines,
 )
 from collectors.redaction.patterns.resource_arguments import private_spans_in
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.changes.model import CONFIGURATION_KINDS, SETTING
+from ha_report.cluster.config.lookups import configurations, known_nodes
+from ha_report.cluster.model.node_system import SystemFacts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.changes.all_changes import changes_of
-from ha_report.incident.changes.model import CONFIGURATION_KINDS, SETTING
-from ha_report.incident.cluster_config.lookups import configurations, known_nodes
-from ha_report.incident.model.node_system import SystemFacts
 from ha_report.masking.all_files import learn_files
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.names import learn_names, lines_with_pseudonyms, with_pseudonyms
@@ -37,8 +37,8 @@ from ha_report.masking.text_fields import TextKind, Texts, TextWalker, encoded
 
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model.core import Evidence
+    from ha_report.cluster.cluster_data import Incident
+    from ha_report.cluster.model.core import Evidence
 
 T = TypeVar("T")
 _KEY_MARKER = lazy_compile(rb"-----(?:BEGIN|END) [A-Z0-9 ]{0,40}PRIVATE KEY-----")

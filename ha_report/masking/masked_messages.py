@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.reader.merged_logs import LogReader
-from ha_report.incident.reader.message import LogMessage
+from ha_report.logs.reader.merged_logs import LogReader
+from ha_report.logs.reader.message import LogMessage
 from ha_report.masking.mask import Mask
 
 

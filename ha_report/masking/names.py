@@ -6,15 +6,15 @@ from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
 from collectors.redaction.mask_texts import TEXT_SEPARATOR, mask_across_lines
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.model.configuration import MachineFacts, NetworkFacts, StackFacts
+from ha_report.cluster.model.node_system import SystemFacts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import known_nodes
-from ha_report.incident.model.configuration import MachineFacts, NetworkFacts, StackFacts
-from ha_report.incident.model.node_system import SystemFacts
 from ha_report.masking.text_fields import TextKind, Texts, encoded
 
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
-    from ha_report.incident.incident import Incident
+    from ha_report.cluster.cluster_data import Incident
 
 FIRST_LINES = 200  # of each file: hosts, resolv.conf and the nodes of a configuration
 ARCHIVE = lazy_compile(

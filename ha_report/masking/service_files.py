@@ -7,16 +7,16 @@ from typing import TYPE_CHECKING
 
 from collectors.redaction.settings.masking import merge_secrets
 from collectors.redaction.settings.sections import SERVICE_CONFIG_TITLE
-from ha_report.incident.cluster_config.lookups import configurations, known_nodes
-from ha_report.incident.model.configuration import MachineFacts
-from ha_report.incident.model.node_system import ConfigFile, SystemFacts, UnitSetting
-from ha_report.incident.wording.phrases import shortened
+from ha_report.cluster.config.lookups import configurations, known_nodes
+from ha_report.cluster.model.configuration import MachineFacts
+from ha_report.cluster.model.node_system import ConfigFile, SystemFacts, UnitSetting
 from ha_report.masking.text_fields import encoded
+from ha_report.wording.phrases import shortened
 
 if TYPE_CHECKING:
     from collectors.redaction.mask_file import Redactor
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model.core import Evidence
+    from ha_report.cluster.cluster_data import Incident
+    from ha_report.cluster.model.core import Evidence
 
 MAX_CONTINUATION_LINES = 100  # lines of a setting of a unit
 MAX_PROCESSES = 20_000  # lines searched above a quoted process for the header of its list

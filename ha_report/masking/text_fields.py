@@ -13,7 +13,7 @@ from operator import attrgetter, is_, is_not, itemgetter
 from types import NoneType
 from typing import Any, TypeVar, cast
 
-from ha_report.incident.model.core import Evidence
+from ha_report.cluster.model.core import Evidence
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase, with_words, words_in
 

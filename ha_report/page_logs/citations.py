@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.model.core import Evidence, Source
-from ha_report.incident.reader.merged_logs import LogReader
-from ha_report.incident.reader.message import LogMessage
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.logs.reader.merged_logs import LogReader
+from ha_report.logs.reader.message import LogMessage
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import parts_beside_proof
 

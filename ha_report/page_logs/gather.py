@@ -3,13 +3,13 @@
 from collections.abc import Iterator, Mapping, Sequence
 from math import inf
 
+from ha_report.cluster.cluster_data import ALL_TIMES, Incident
+from ha_report.cluster.model.core import InputFile, Source
 from ha_report.files.vendor_traces import is_vendor_trace
-from ha_report.incident.incident import ALL_TIMES, Incident
-from ha_report.incident.model.core import InputFile, Source
-from ha_report.incident.reader.input_logs import end_of_logs
-from ha_report.incident.reader.merged_logs import LogReader, log_reader, thorough_log_reader
-from ha_report.incident.reader.message import LogMessage
-from ha_report.incident.reader.routine import UsualMessages, baseline_beside
+from ha_report.logs.reader.input_logs import end_of_logs
+from ha_report.logs.reader.merged_logs import LogReader, log_reader, thorough_log_reader
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.routine import UsualMessages, baseline_beside
 from ha_report.masking.mask import Mask
 from ha_report.page_logs.citations import cited_places, single_lines
 from ha_report.page_logs.nearest import Focus, Surroundings, add_first_signs, covered_periods, read_around

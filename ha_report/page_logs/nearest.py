@@ -6,12 +6,12 @@ from heapq import merge
 from itertools import islice, pairwise
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Window
+from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTLED, TROUBLE_ONSET
 from ha_report.files.vendor_traces import is_vendor_trace
-from ha_report.incident.incident import Window
-from ha_report.incident.reader.merged_logs import LogReader
-from ha_report.incident.reader.message import LogMessage
-from ha_report.incident.reader.routine import UsualMessages, varied_lines
-from ha_report.incident.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTLED, TROUBLE_ONSET
+from ha_report.logs.reader.merged_logs import LogReader
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.routine import UsualMessages, varied_lines
 from ha_report.times import SECOND
 
 MAX_MESSAGES = 5_000  # parsing them must stay a small part of the time for a report

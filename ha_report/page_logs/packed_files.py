@@ -5,13 +5,13 @@ from contextlib import suppress
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import Evidence, InputFile, Source
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.vendor_traces import is_vendor_trace
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Evidence, InputFile, Source
-from ha_report.incident.reader.line_times import SERVICE_LOGS_FILE
-from ha_report.incident.reader.merged_logs import LogReader
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
+from ha_report.logs.reader.merged_logs import LogReader
 from ha_report.masking.mask import Mask
 from ha_report.page_logs.packed_messages import Packed
 from reports.content.report_data import Report

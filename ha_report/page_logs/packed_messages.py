@@ -4,11 +4,11 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.line_map import LineMaps, in_original_lines
-from ha_report.incident.reader.merged_logs import LogReader
-from ha_report.incident.reader.message import LogMessage
-from ha_report.incident.reader.routine import UsualMessages, reports_trouble
+from ha_report.cluster.cluster_data import Incident
+from ha_report.logs.lines.line_map import LineMaps, in_original_lines
+from ha_report.logs.reader.merged_logs import LogReader
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.routine import UsualMessages, reports_trouble
 from ha_report.masking.mask import Mask
 from ha_report.masking.masked_messages import masked_messages
 from reports.html.embedded_data import DataBlock, data_block, encode_column, time_deltas

@@ -6,13 +6,13 @@ from collections.abc import Iterable, Iterator
 from datetime import datetime
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.history.last_state import resource_location
-from ha_report.incident.history.time_bounds import last_of
-from ha_report.incident.incident import per_incident
-from ha_report.incident.model.core import Source
-from ha_report.incident.time_order import known_times
+from ha_report.cluster.cluster_data import per_incident
+from ha_report.cluster.config.cib_tree import Element
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.time_order import known_times
+from ha_report.history.last_state import resource_location
+from ha_report.history.time_bounds import last_of
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult
@@ -20,7 +20,7 @@ from ha_report.times import instant
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
+    from ha_report.cluster.cluster_data import Incident
     from ha_report.placement.cluster_model import ClusterModel
     from ha_report.placement.reasons.explain import Explainer
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.cib.elements import IndexedCib
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.model import Location, Node, Order, Resource

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.placement.cib.values import INFINITY, score_sum
 
 if TYPE_CHECKING:
-    from ha_report.incident.cluster_config.cib_tree import Element
+    from ha_report.cluster.config.cib_tree import Element
 
 
 class Role(IntEnum):

@@ -3,24 +3,24 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.event_lookups import distinct_events, timed_events_of
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.time_tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
+from ha_report.facts.all_facts import facts_of_node
+from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.event_lookups import distinct_events, timed_events_of
-from ha_report.incident.facts.all_facts import facts_of_node
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.run_intervals import moves as moves_of_history
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.timed_event import TimedEvent
-from ha_report.incident.story.build_story import common_reason
-from ha_report.incident.time_tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
-from ha_report.incident.wording.statements import Statement, describe_start
+from ha_report.history.run_intervals import moves as moves_of_history
+from ha_report.incidents.story.build_story import common_reason
 from ha_report.placement.cib_at_time import evaluate_cib, scheduler_inputs, state_at
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.reasons.explain import Explainer, units_of
 from ha_report.placement.reasons.reason import NodeVerdict, Reason, SchedulerResult
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
+from ha_report.wording.statements import Statement, describe_start
 
 _NODE_UNAVAILABLE_KINDS = (FactKind.ABSENT, FactKind.FENCED, FactKind.STANDBY)  # after which a node runs nothing
 _MAX_INPUTS = 200  # only the latest scheduler inputs are evaluated

@@ -6,7 +6,7 @@ lib/pengine/status.c (cluster_status); of the order of resources: lib/pacemaker/
 
 from datetime import datetime, timezone
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.assignment.assign import Assigner, is_banned_by_fail_count
 from ha_report.placement.assignment.blocked import find_blocks
 from ha_report.placement.assignment.capacity import placement_strategy

@@ -6,7 +6,7 @@ Source: Pacemaker's lib/pacemaker/pcmk_injections.c, with which crm_simulate doe
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement, child, children, implied_settings
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cluster_model import ClusterModel

@@ -6,9 +6,9 @@ Sources: Pacemaker Explained ("Resource Templates", "Rules"); lib/pengine/unpack
 
 import re
 
+from ha_report.cluster.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
+from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
-from ha_report.incident.model.core import Source
 from ha_report.placement.cib import values
 
 BOOTSTRAP_OPTIONS = "cib-bootstrap-options"  # its values take precedence over those of other property sets

@@ -8,7 +8,7 @@ and `master_slave`.
 from collections.abc import Callable
 from dataclasses import replace
 
-from ha_report.incident.model.configuration import Configuration
+from ha_report.cluster.model.configuration import Configuration
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, build_operation
 from parsers.configuration.cib_constraints import read_colocation, read_location, read_order, read_ticket
 from parsers.configuration.cib_elements import CibDocument

@@ -5,7 +5,7 @@ Source: Pacemaker's xml/constraints-*.rng and rule-*.rng; crmsh's cliformat.py f
 
 from collections.abc import Iterator
 
-from ha_report.incident.model.configuration import Constraint
+from ha_report.cluster.model.configuration import Constraint
 from parsers.configuration.builder import normalised_score
 from parsers.configuration.cib_elements import CibDocument
 from parsers.text.xml_tree import XmlElement

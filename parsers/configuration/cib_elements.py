@@ -1,7 +1,7 @@
 """Resolves the references, source locations and agents of CIB elements."""
 
-from ha_report.incident.cluster_config import cib_tree
-from ha_report.incident.model.core import Source
+from ha_report.cluster.config import cib_tree
+from ha_report.cluster.model.core import Source
 from parsers.configuration.builder import ConfigurationBuilder
 from parsers.text.xml_tree import XmlElement
 

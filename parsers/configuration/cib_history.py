@@ -6,9 +6,9 @@ may be in it twice.  Source of the attributes: Pacemaker's lib/pengine/unpack.c 
 
 from collections.abc import Iterator, Mapping
 
+from ha_report.cluster.model.core import FailCount, LastAction, OcfRc, OperationRecord, Source, base_name
+from ha_report.cluster.operations.return_codes import is_masked_probe
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import FailCount, LastAction, OcfRc, OperationRecord, Source, base_name
-from ha_report.incident.operations.return_codes import is_masked_probe
 from ha_report.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.history import INFINITY, fail_count

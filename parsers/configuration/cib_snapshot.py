@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime, timezone
 
-from ha_report.incident.model.configuration import Configuration
-from ha_report.incident.model.core import (
+from ha_report.cluster.model.configuration import Configuration
+from ha_report.cluster.model.core import (
     ClusterFacts,
     NodeState,
     ResourceState,

@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement
 from parsers.text import xml_tree
 

@@ -8,7 +8,7 @@ but not kept.  Source: crmsh's parse.py, ra.py (disambiguate_ra_type).
 from collections.abc import Sequence
 from itertools import pairwise
 
-from ha_report.incident.model.configuration import Configuration
+from ha_report.cluster.model.configuration import Configuration
 from parsers.configuration import cib_configuration
 from parsers.configuration.builder import (
     BOOTSTRAP_OPTIONS,

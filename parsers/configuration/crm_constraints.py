@@ -12,8 +12,8 @@ Source: crmsh's parse.py (ConstraintParser, ResourceSet).
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.incident.model.configuration import Constraint
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.configuration import Constraint
+from ha_report.cluster.model.core import Source
 from parsers.configuration.builder import normalised_score, without_role
 from parsers.configuration.crm_syntax import CrmStatement, Word, rule_end
 

@@ -9,8 +9,8 @@ Sources: pcs 0.9.100, 0.9.169, 0.10.8, 0.11.1 config.py and resource.py; 0.11.9,
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from ha_report.cluster.model.configuration import Configuration
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import Configuration
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, build_operation
 from parsers.configuration.pcs_constraints import ConstraintSection
 from parsers.configuration.pcs_syntax import OpenSet, PcsLine, agent_of, lines_of, pair, pairs

@@ -13,9 +13,9 @@ Sources: pcs 0.9.169, 0.10.8 and 0.11.1 constraint.py, rule_definition.py; 0.12.
 import re
 from dataclasses import dataclass, field
 
+from ha_report.cluster.model.configuration import Constraint
+from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import Constraint
-from ha_report.incident.model.core import Source
 from parsers.configuration.builder import normalised_score
 from parsers.configuration.pcs_syntax import PcsLine, pairs
 

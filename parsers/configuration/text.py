@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 
+from ha_report.cluster.model.configuration import Configuration
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import Configuration
 
 _PCS = lazy_compile(
     r"\s*(?:(?:Resource|Group|Clone|Master|Bundle): \S+(?: \(.*\))?|Cluster Name:.*|Stonith Devices:"

@@ -10,11 +10,11 @@ from contextlib import suppress
 from itertools import islice
 from pathlib import Path
 
+from ha_report.cluster.cluster_data import Readings
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.time_tolerances import ONE_GATHERING
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.incident import Readings
-from ha_report.incident.model.core import Event
-from ha_report.incident.time_tolerances import ONE_GATHERING
 
 # Commands that print messages of the incident, often without a time.
 _MESSAGE_COMMAND = lazy_compile(rb"dmesg|journalctl|blackbox|crm_verify|crm_mon|crm status|dlm_tool")

@@ -6,7 +6,7 @@ the first row that matches, in order, is used.  Equal messages are matched once.
 
 from typing import NamedTuple
 
-from ha_report.incident.model.core import OperationRecord
+from ha_report.cluster.model.core import OperationRecord
 from ha_report.knowledge.base import active_site, cached_by_site, patterns
 from ha_report.knowledge.model import Pattern
 from parsers.logs import unknown_errors

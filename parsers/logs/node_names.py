@@ -5,8 +5,8 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import PurePath
 
+from ha_report.cluster.canonical_names import aliases_among, short_host_name
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.canonical_names import aliases_among, short_host_name
 from parsers.logs.parsed_log import ParsedLog
 
 _FENCER = lazy_compile(r"([\w.-]+) (?:on behalf of|for) ")

@@ -10,8 +10,8 @@ from itertools import accumulate, groupby, pairwise
 from pathlib import Path
 from typing import NamedTuple
 
+from ha_report.cluster.model.core import PARTLY_READ, InputFile, Source
 from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed
-from ha_report.incident.model.core import PARTLY_READ, InputFile, Source
 from ha_report.processes import map_in_processes, may_fork
 from parsers.logs import event_limit
 from parsers.logs.log_file import (

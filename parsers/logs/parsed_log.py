@@ -7,8 +7,8 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any
 
-from ha_report.incident.lines.quotes import LineOffsets
-from ha_report.incident.model.core import InputFile, OperationRecord, Source
+from ha_report.cluster.model.core import InputFile, OperationRecord, Source
+from ha_report.logs.lines.quotes import LineOffsets
 from parsers.logs.line_headers import LineHeader
 from parsers.logs.message_matching import EventFields
 from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime

@@ -8,14 +8,14 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise, takewhile
 from typing import NamedTuple
 
-from ha_report.files.rotation import unrotated
-from ha_report.incident.model.core import Event, Source
-from ha_report.incident.time_tolerances import (
+from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.time_tolerances import (
     AROUND_WINDOW,
     LOG_LINES_APART,
     LONGEST_LOG_WITHOUT_YEARS,
     MAX_ZONE_OFFSET,
 )
+from ha_report.files.rotation import unrotated
 from ha_report.times import SECOND, instant, microseconds
 from parsers.logs.timestamps_and_year_rollover import LineTime, timed_lines
 from parsers.logs.window import ReadWindow

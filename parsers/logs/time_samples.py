@@ -8,7 +8,7 @@ spans a long time.
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from ha_report.incident.time_tolerances import LONG_SILENCE
+from ha_report.cluster.time_tolerances import LONG_SILENCE
 from parsers.logs.line_headers import LineReader
 from parsers.logs.newlines import Buffer
 from parsers.logs.parsed_log import ParsedLog

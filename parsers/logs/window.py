@@ -11,7 +11,7 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from ha_report.incident.time_tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, MAX_ZONE_OFFSET
+from ha_report.cluster.time_tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, MAX_ZONE_OFFSET
 from ha_report.processes import has_threads
 from ha_report.times import SECOND, instant
 from parsers.logs.newlines import count_newlines

@@ -6,11 +6,11 @@ drbd.conf(5) of DRBD 8 and 9.
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.cluster.model.configuration import DrbdConnection, DrbdResource, MachineFacts
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import Setting
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.shell_prompt import parse_any_prompt
-from ha_report.incident.model.configuration import DrbdConnection, DrbdResource, MachineFacts
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import Setting
+from ha_report.logs.lines.shell_prompt import parse_any_prompt
 
 _PROC = lazy_compile(
     r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/(?P<peer_disk>\w+))?"

@@ -4,8 +4,8 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ha_report.incident.model.configuration import CollectedNode, MachineFacts
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.configuration import CollectedNode, MachineFacts
+from ha_report.cluster.model.core import Source
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:

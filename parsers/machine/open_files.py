@@ -12,10 +12,10 @@ Sources: print_file() and lsof.8 of lsof; print_matches() of psmisc's fuser.c.
 
 from collections.abc import Sequence
 
+from ha_report.cluster.model.configuration import MachineFacts, OpenFile
+from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_any_prompt
-from ha_report.incident.model.configuration import MachineFacts, OpenFile
-from ha_report.incident.model.core import Source
+from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_any_prompt
 from parsers.text.plain_text import without_terminal_codes
 
 # FD is a number with the access and the lock, or a word such as cwd; columns before it vary with the options.

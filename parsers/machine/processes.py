@@ -12,10 +12,10 @@ Sources: ps(1) and pgrep(1) of procps; dump_tree() of psmisc's pstree.c.
 import re
 from collections.abc import Sequence
 
+from ha_report.cluster.model.configuration import MachineFacts, RunningProcess
+from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_any_prompt
-from ha_report.incident.model.configuration import MachineFacts, RunningProcess
-from ha_report.incident.model.core import Source
+from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_any_prompt
 from parsers.recognise import PS_HEAD, PS_ROW, PS_TREE, TTY
 from parsers.text.plain_text import without_terminal_codes
 

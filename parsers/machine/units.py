@@ -5,9 +5,9 @@ Source: print_status_info() of systemd (systemctl-show.c), which shows the exit 
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.cluster.model.configuration import EndedUnit, MachineFacts
+from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import EndedUnit, MachineFacts
-from ha_report.incident.model.core import Source
 
 # Without UTF-8, the mark of a failed unit is the letter x.
 _UNIT = lazy_compile(r"^\W{0,3}(?:x )?(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")

@@ -2,8 +2,8 @@
 
 from typing import Any, NamedTuple
 
-from ha_report.incident.model.configuration import StackFacts
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.model.core import Source
 from ha_report.numerals import whole_number
 
 _MAX_DIGITS = 12

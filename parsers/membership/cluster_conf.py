@@ -9,8 +9,8 @@
 Source: cluster.conf(5) and cman(5) of cluster 3.0.
 """
 
-from ha_report.incident.model.configuration import Member, StackFacts
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.configuration import Member, StackFacts
+from ha_report.cluster.model.core import Source
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, number
 from parsers.text.xml_tree import XmlElement

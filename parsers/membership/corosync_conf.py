@@ -22,10 +22,10 @@ from collections.abc import Iterator, Sequence
 from itertools import count
 from typing import NamedTuple
 
+from ha_report.cluster.model.configuration import Link, Member
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import Setting
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import Link, Member
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import Setting
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine, number
 

@@ -14,9 +14,9 @@ Sources: corosync's tools/corosync-cfgtool.c and corosync-quorumtool.c of 1.4, 2
 import re
 from collections.abc import Sequence
 
+from ha_report.cluster.model.configuration import Link, Member
+from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import Link, Member
-from ha_report.incident.model.core import Source
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine, number
 

@@ -9,10 +9,10 @@ Sources: tools/corosync-quorumtool.c and exec/main.c (runtime.members) of corosy
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.cluster.model.configuration import Member, MembersSeen
+from ha_report.cluster.model.node_system import Setting
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_host_prompt
-from ha_report.incident.model.configuration import Member, MembersSeen
-from ha_report.incident.model.node_system import Setting
+from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_host_prompt
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine
 from parsers.membership.corosync_tools import DEVICE_ROW

@@ -6,8 +6,8 @@ corosync-quorumtool.c of 1.4 to 3.1; Heartbeat's ha.cf(5) and tools/cl_status.c.
 
 from collections.abc import Sequence
 
-from ha_report.incident.model.configuration import StackFacts
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.model.core import Source
 from parsers.membership import corosync_conf, corosync_tools, heartbeat, members_seen
 from parsers.membership.builder import FactsBuilder, StrippedLine
 from parsers.text.plain_text import without_terminal_codes

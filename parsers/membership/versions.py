@@ -14,9 +14,9 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from ha_report.cluster.model.configuration import Version, VersionFacts
+from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import Version, VersionFacts
-from ha_report.incident.model.core import Source
 from parsers.text.plain_text import without_terminal_codes
 
 MAX_VERSION_LINE = 1000  # characters of a line; real lines with versions have a few hundred

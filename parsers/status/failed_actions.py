@@ -15,9 +15,9 @@ import re
 from datetime import timezone, tzinfo
 from typing import NamedTuple
 
+from ha_report.cluster.model.core import COMPLETE, OperationRecord, Source
+from ha_report.cluster.operations.return_codes import normalised_status
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import COMPLETE, OperationRecord, Source
-from ha_report.incident.operations.return_codes import normalised_status
 from ha_report.numerals import integer
 from parsers.status.operation_results import STATUS_WORDS, rc_of, split_key
 from parsers.status.printed_times import duration_ms, read_time

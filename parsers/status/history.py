@@ -12,9 +12,9 @@ import re
 from collections.abc import Iterable, Mapping
 from datetime import tzinfo
 
+from ha_report.cluster.model.core import FailCount, OcfRc, OperationRecord, Source
+from ha_report.cluster.operations.return_codes import is_masked_probe
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import FailCount, OcfRc, OperationRecord, Source
-from ha_report.incident.operations.return_codes import is_masked_probe
 from ha_report.numerals import integer
 from parsers.status.operation_results import PENDING_RCS, is_failure
 from parsers.status.printed_times import duration_ms, read_time

@@ -3,8 +3,8 @@
 import re
 from typing import NamedTuple
 
+from ha_report.cluster.model.core import NodeState
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import NodeState
 
 _STATE_AND_ROLES_BY_LABEL: dict[str, tuple[str, tuple[str, ...]]] = {
     "online": ("online", ()),

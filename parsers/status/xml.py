@@ -6,7 +6,7 @@ Schemas: Pacemaker's xml/api/crm_mon-*.rng.  Both have the same elements; newer 
 from collections.abc import Iterator
 from datetime import tzinfo
 
-from ha_report.incident.model.core import (
+from ha_report.cluster.model.core import (
     ClusterFacts,
     FailCount,
     NodeState,
@@ -15,7 +15,7 @@ from ha_report.incident.model.core import (
     Snapshot,
     Source,
 )
-from ha_report.incident.operations.return_codes import normalised_status
+from ha_report.cluster.operations.return_codes import normalised_status
 from ha_report.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.fencing import fencing_events

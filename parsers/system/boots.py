@@ -11,9 +11,9 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timezone
 from itertools import pairwise
 
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import ListedBoot, Panic, SystemFacts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import ListedBoot, Panic, SystemFacts
 from ha_report.times import microseconds
 from parsers.system.local_times import NodeTime
 

@@ -14,9 +14,9 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import PackageChange, SystemFacts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import PackageChange, SystemFacts
 from parsers.logs.line_headers import parse_stamp
 from parsers.system.local_times import NodeTime
 from parsers.text.dates import offset_s

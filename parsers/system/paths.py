@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Sequence
 from itertools import islice
 
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import PathStatus, SystemFacts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import PathStatus, SystemFacts
 from ha_report.times import SECOND
 
 _MODE = r"(?P<mode>[-dbcsp](?:[-r][-w][-xsStT]){3})"

@@ -7,9 +7,9 @@ from collections import defaultdict
 from collections.abc import Sequence
 from html import unescape
 
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import Account, Agent, AgentAction, AgentParameter, Need, SystemFacts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import Account, Agent, AgentAction, AgentParameter, Need, SystemFacts
 from ha_report.placement.cib.values import milliseconds
 
 _MAX_LENGTH = 4000  # characters of a line

@@ -6,10 +6,10 @@ Sources: hosts(5), fstab(5), proc(5) on /proc/mounts, mount(8), sysctl(8), lvm.c
 from collections.abc import Iterator, Sequence
 from ipaddress import ip_address
 
+from ha_report.cluster.model.configuration import VersionFacts
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import HostEntry, Mount, Setting, SystemFacts, UnitFile
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import VersionFacts
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import HostEntry, Mount, Setting, SystemFacts, UnitFile
 
 _MAX_LENGTH = 8192  # characters of a line
 _HOST = lazy_compile(r"\w[\w.-]*")

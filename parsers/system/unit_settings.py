@@ -6,9 +6,9 @@ Sources: systemctl(1), systemd.syntax(7), systemd.exec(5), systemd.service(5).
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import Setting, SystemFacts, UnitSetting
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import Setting, SystemFacts, UnitSetting
 
 # Properties that should be equal on all nodes; this excludes the state, and limits derived from the memory size.
 _COMPARED_PROPERTY = lazy_compile(

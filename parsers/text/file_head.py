@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
+from ha_report.cluster.model.core import EMPTY_FILE, NO_CONTENT
 from ha_report.files.compression import DECODE_CHUNK, DECOMPRESSION_ERRORS, compression_of, open_decompressed
-from ha_report.incident.model.core import EMPTY_FILE, NO_CONTENT
 from parsers.recognise import HEAD_BYTES, describe_unsupported, is_binary
 
 NESTED_ARCHIVE = "an archive inside an archive"

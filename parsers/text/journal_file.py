@@ -4,9 +4,9 @@ import os
 import shutil
 from pathlib import Path
 
+from ha_report.cluster.model.core import PARTLY_READ
 from ha_report.errors import UserError
 from ha_report.files.compression import is_compressed
-from ha_report.incident.model.core import PARTLY_READ
 
 SIGNATURE = b"LPKSHHRH"
 NOT_CONVERTED = "a systemd journal file"

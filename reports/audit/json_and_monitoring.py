@@ -5,8 +5,8 @@ from collections import Counter
 from enum import Enum
 from typing import Any
 
-from ha_report.incident.results.audit import Audit, Precondition, Problem, Scenario, ServiceImpact
-from ha_report.incident.results.check_result import CheckLevel
+from ha_report.results.audit import Audit, Precondition, Problem, Scenario, ServiceImpact
+from ha_report.results.check_result import CheckLevel
 from reports.audit import sentences
 from reports.exports.nagios_and_prometheus import AUDIT_STATUS_HELP, Gauge, PluginStatus, format_gauges, plugin_line
 

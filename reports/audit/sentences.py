@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.results.audit import (
+from ha_report.results.audit import (
     Audit,
     AuditedService,
     FenceTrial,
@@ -15,9 +15,9 @@ from ha_report.incident.results.audit import (
     StartPrediction,
     most_severe,
 )
-from ha_report.incident.results.check_result import CheckLevel, CheckResult
-from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.results.check_result import CheckLevel, CheckResult
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import abbreviated_list, listed
 
 LEVELS = {
     CheckLevel.WILL_FAIL: Phrase("Will fail"),

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.results.audit import Audit, Problem
+from ha_report.results.audit import Audit, Problem
 from ha_report.translation import Phrase
 from reports.audit import sentences
 from reports.audit.brief import brief_lines

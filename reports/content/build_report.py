@@ -4,21 +4,21 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ha_report.disruptions.all_disruptions import disruptions_of
-from ha_report.disruptions.model import Disruption
-from ha_report.disruptions.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
-from ha_report.disruptions.their_findings import findings_in
-from ha_report.incident.changes.all_changes import changes_of
-from ha_report.incident.changes.limits import notes_on_limits
-from ha_report.incident.cluster_config.service_names import has_hana
-from ha_report.incident.evidence.gather import with_evidence
-from ha_report.incident.lines.line_map import in_original_lines
-from ha_report.incident.model.core import NodeState, Source
-from ha_report.incident.nodes.node_differences import differences_of
-from ha_report.incident.story.build_story import fact_steps
-from ha_report.incident.story.changes import with_change_steps
-from ha_report.incident.story.model import FactStep
-from ha_report.incident.story.outdated import is_outdated
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.changes.limits import notes_on_limits
+from ha_report.cluster.config.service_names import has_hana
+from ha_report.cluster.model.core import NodeState, Source
+from ha_report.cluster.nodes.node_differences import differences_of
+from ha_report.evidence.gather import with_evidence
+from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.model import Disruption
+from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
+from ha_report.incidents.story.build_story import fact_steps
+from ha_report.incidents.story.changes import with_change_steps
+from ha_report.incidents.story.model import FactStep
+from ha_report.incidents.story.outdated import is_outdated
+from ha_report.incidents.their_findings import findings_in
+from ha_report.logs.lines.line_map import in_original_lines
 from reports.content.configuration_table import settings_of
 from reports.content.context_lines import line_contexts
 from reports.content.event_importance import change_rows, event_table_of, quoted_rows
@@ -37,10 +37,10 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import datetime
 
-    from ha_report.incident.incident import Incident
-    from ha_report.incident.model.core import Evidence
-    from ha_report.incident.results.finding import Finding
-    from ha_report.incident.results.placement_answers import ClusterAnswers
+    from ha_report.cluster.cluster_data import Incident
+    from ha_report.cluster.model.core import Evidence
+    from ha_report.results.finding import Finding
+    from ha_report.results.placement_answers import ClusterAnswers
     from reports.content.event_table import EventRow
     from reports.summary.summary_data import Summary
 

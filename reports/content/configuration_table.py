@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Iterator
 from itertools import chain
 
-from ha_report.incident.cluster_config.lookups import configurations, properties_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, VersionFacts
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import configurations, properties_of
+from ha_report.cluster.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, VersionFacts
 from reports.content.report_data import ConfigurationRow
 from reports.text.formatting import operation_text
 

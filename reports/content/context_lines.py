@@ -15,15 +15,15 @@ from itertools import count, groupby, islice, takewhile
 from operator import attrgetter
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import has_time
+from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.vendor_traces import is_vendor_trace
-from ha_report.incident.event_lookups import has_time
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.quotes import CONTEXT_LINES
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.model.timed_event import TimedEvent
-from ha_report.incident.reader.merged_logs import log_reader
-from ha_report.incident.time_tolerances import ROUNDING
+from ha_report.logs.lines.quotes import CONTEXT_LINES
+from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.times import instant
 from reports.content.report_data import ContextLine, LineContext
 

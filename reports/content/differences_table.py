@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.incident.nodes.node_differences import KINDS, NodeDifference, NodeValue
+from ha_report.cluster.nodes.node_differences import KINDS, NodeDifference, NodeValue
 
 
 class DifferenceRow(NamedTuple):

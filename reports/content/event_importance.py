@@ -6,9 +6,9 @@ from itertools import chain
 from operator import itemgetter
 from typing import Any
 
-from ha_report.incident.changes.model import Change
-from ha_report.incident.incident import Incident, per_window
-from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source
+from ha_report.cluster.changes.model import Change
+from ha_report.cluster.cluster_data import Incident, per_window
+from ha_report.cluster.model.core import Event, Evidence, FailedOperation, Source
 from ha_report.times import SECOND, utc
 from reports.content.event_table import EventRow, EventTable
 from reports.content.report_data import LineContext, MergedEvent

@@ -5,7 +5,7 @@ from datetime import datetime
 from operator import add
 from typing import Any, NamedTuple
 
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.core import Source
 from ha_report.times import microseconds, utc
 
 

@@ -8,11 +8,11 @@ from datetime import datetime, timedelta
 from itertools import groupby
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.grouping import in_runs
-from ha_report.incident.model.core import Source
-from ha_report.incident.story.model import FactStep
-from ha_report.incident.time_tolerances import EXCERPT_AROUND, EXCERPT_LEAD_IN
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.grouping import in_runs
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.time_tolerances import EXCERPT_AROUND, EXCERPT_LEAD_IN
+from ha_report.incidents.story.model import FactStep
 from ha_report.times import microseconds, utc
 from reports.content.event_importance import duplicate_groups, merge_duplicates, most_severe_row
 from reports.content.event_table import EventRow, EventTable

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.incident import Incident
-from ha_report.incident.vendors.hana_attributes import attribute_history
-from ha_report.incident.vendors.hana_replication import HanaDatabase, hana_databases, sites_at
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.times import utc
+from ha_report.vendors.hana_attributes import attribute_history
+from ha_report.vendors.hana_replication import HanaDatabase, hana_databases, sites_at
 from reports.content.report_data import HanaPeriod
 
 _STATE_ATTRIBUTES = ("_roles", "_sync_state", "_srr_", "_mns_", "_srHook", "_srPoll_")

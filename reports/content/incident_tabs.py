@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ha_report.disruptions.all_disruptions import disruptions_of
-from ha_report.disruptions.their_findings import findings_by_number
-from ha_report.incident.evidence.gather import with_evidence
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Finding
-from ha_report.incident.story.model import FactStep
-from ha_report.incident.story.outdated import is_older_than_logs
+from ha_report.cluster.cluster_data import Incident
+from ha_report.evidence.gather import with_evidence
+from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.story.model import FactStep
+from ha_report.incidents.story.outdated import is_older_than_logs
+from ha_report.incidents.their_findings import findings_by_number
+from ha_report.results.finding import Finding
 from reports.content.report_data import IncidentTab, Report
 from reports.postmortem.build_postmortem import postmortem_of
 from reports.summary.build_summary import state_lines_for

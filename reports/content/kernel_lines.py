@@ -1,12 +1,12 @@
 """Selects the kernel messages from just before a failure; they often show a cause that no rule recognises."""
 
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.system_log import hosts_near, lines_between
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.results.finding import Finding
-from ha_report.incident.time_tolerances import STALL_REPORTED
-from ha_report.incident.troubles.model import TimeRange
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.time_tolerances import STALL_REPORTED
+from ha_report.logs.lines.system_log import hosts_near, lines_between
+from ha_report.results.finding import Finding
 from ha_report.times import microseconds
+from ha_report.troubles.model import TimeRange
 
 MAX_LINES = 8
 

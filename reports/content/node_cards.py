@@ -5,13 +5,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from operator import itemgetter
 from typing import NamedTuple
 
-from ha_report.incident.facts.lasting_facts import ongoing_facts_of_nodes
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import current_away_periods, is_node_up
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import ACTIVE_NODE_STATES, FailCount, NodeState, ResourceState, base_name
-from ha_report.incident.time_order import latest_rows
-from ha_report.incident.time_tolerances import ONE_GATHERING
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import ACTIVE_NODE_STATES, FailCount, NodeState, ResourceState, base_name
+from ha_report.cluster.time_order import latest_rows
+from ha_report.cluster.time_tolerances import ONE_GATHERING
+from ha_report.facts.lasting_facts import ongoing_facts_of_nodes
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import current_away_periods, is_node_up
 from ha_report.numerals import natural_sort_key
 from reports.summary.summary_data import FailureGroup
 

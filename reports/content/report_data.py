@@ -9,10 +9,8 @@ from datetime import datetime
 from functools import cached_property
 from typing import NamedTuple
 
-from ha_report.incident.changes.model import Change
-from ha_report.incident.facts.model import Fact
-from ha_report.incident.history.downtime import Downtime
-from ha_report.incident.model.core import (
+from ha_report.cluster.changes.model import Change
+from ha_report.cluster.model.core import (
     Evidence,
     FailCount,
     FailedOperation,
@@ -22,10 +20,12 @@ from ha_report.incident.model.core import (
     Source,
     base_name,
 )
-from ha_report.incident.nodes.node_differences import NodeDifference
-from ha_report.incident.results.finding import Finding, Topic
-from ha_report.incident.results.placement_answers import ClusterAnswers
-from ha_report.incident.wording.statements import WordedFact
+from ha_report.cluster.nodes.node_differences import NodeDifference
+from ha_report.facts.model import Fact
+from ha_report.history.downtime import Downtime
+from ha_report.results.finding import Finding, Topic
+from ha_report.results.placement_answers import ClusterAnswers
+from ha_report.wording.statements import WordedFact
 from reports.content.event_table import EventRow, EventTable
 from reports.content.node_cards import NodeCard
 from reports.incident_list.model import IncidentEntry

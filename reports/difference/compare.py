@@ -9,10 +9,10 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal, NamedTuple
 
-from ha_report.incident.changes.model import values_differ
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import RUNNING, ResourceState, base_name
-from ha_report.incident.results.finding import Finding
+from ha_report.cluster.changes.model import values_differ
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import RUNNING, ResourceState, base_name
+from ha_report.results.finding import Finding
 from ha_report.times import utc
 from reports.content.configuration_table import settings_of, versions_of
 from reports.text.formatting import count_text, operation_text, result_text, window_text

@@ -8,8 +8,8 @@ from ha_report.times import utc
 from reports.exports.json_values import bounds_entry, iso_or_none, seconds_entry, source_entry
 
 if TYPE_CHECKING:
-    from ha_report.disruptions.course import RecoveryCourse
-    from ha_report.incident.wording.statements import Statement
+    from ha_report.incidents.course import RecoveryCourse
+    from ha_report.wording.statements import Statement
     from reports.incident_list.model import IncidentEntry
 
 

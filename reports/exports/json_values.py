@@ -4,8 +4,8 @@ from datetime import datetime
 from functools import lru_cache
 from typing import Any
 
-from ha_report.incident.history.time_bounds import Bounds
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.core import Source
+from ha_report.history.time_bounds import Bounds
 from ha_report.times import SECOND, utc
 from reports.text.formatting import iso_time
 

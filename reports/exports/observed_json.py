@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from ha_report.incident.results.trouble_evidence import Clue, TroubleEvidence
+from ha_report.results.trouble_evidence import Clue, TroubleEvidence
 
 
 def observed_entry(evidence: TroubleEvidence) -> dict[str, Any]:

@@ -9,7 +9,7 @@ import json
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
-from ha_report.incident.history.service_state import Outage
+from ha_report.history.service_state import Outage
 from ha_report.times import SECOND, utc
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.exports.incidents_json import incident_entry
@@ -21,14 +21,14 @@ from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_times
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from ha_report.incident.changes.model import Change
-    from ha_report.incident.facts.model import Fact
-    from ha_report.incident.history.downtime import Downtime
-    from ha_report.incident.history.service_state import ServiceState
-    from ha_report.incident.model.core import FailedOperation, InputFile, ResourceState
-    from ha_report.incident.nodes.node_differences import NodeDifference
-    from ha_report.incident.results.finding import Finding, Part
-    from ha_report.incident.results.placement_answers import AnswerReason, ClusterAnswers
+    from ha_report.cluster.changes.model import Change
+    from ha_report.cluster.model.core import FailedOperation, InputFile, ResourceState
+    from ha_report.cluster.nodes.node_differences import NodeDifference
+    from ha_report.facts.model import Fact
+    from ha_report.history.downtime import Downtime
+    from ha_report.history.service_state import ServiceState
+    from ha_report.results.finding import Finding, Part
+    from ha_report.results.placement_answers import AnswerReason, ClusterAnswers
     from reports.content.event_table import EventTable
     from reports.content.node_cards import CountsByResource
     from reports.content.report_data import HanaPeriod, Report, StoryStep

@@ -3,7 +3,7 @@
 import json
 from typing import Any
 
-from ha_report.incident.results.finding import Finding
+from ha_report.results.finding import Finding
 from reports.exports.json_values import iso_or_none
 from reports.exports.nagios_and_prometheus import status_of
 from reports.exports.report_json import state_entry

@@ -10,9 +10,9 @@ from typing import NamedTuple
 
 from ha_report.files.masked_values import without_numbers
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.message_form import elide_middle
-from ha_report.incident.results.finding import Aspect, Basis, Finding, Part
-from ha_report.incident.results.trouble_evidence import Clue, TroubleEvidence
+from ha_report.logs.lines.message_form import elide_middle
+from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.trouble_evidence import Clue, TroubleEvidence
 from ha_report.times import TimeWord, microseconds
 from ha_report.translation import Phrase, with_words
 from reports.findings.labelled_parts import LABELS, LabelledParts, parts_not_in_proof

@@ -5,8 +5,8 @@ from itertools import filterfalse, groupby
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.message_form import elide_around_error
-from ha_report.incident.results.finding import Aspect, Basis, Finding, Part
+from ha_report.logs.lines.message_form import elide_around_error
+from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase, with_words, words_in
 from reports.summary.summary_data import Summary, Verdict
 

@@ -3,14 +3,14 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import events_at
+from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import events_at
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event, Evidence, Source
-from ha_report.incident.results.finding import Aspect, Finding, Topic
-from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Symptom
+from ha_report.results.finding import Aspect, Finding, Topic
+from ha_report.wording.phrases import join_escaped_lines
 from reports.summary.summary_data import FIRST_LINES, Proof, Verdict
 from reports.text.formatting import message_text
 

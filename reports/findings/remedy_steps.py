@@ -6,7 +6,7 @@ from itertools import groupby, pairwise
 from typing import NamedTuple, Protocol, cast
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.results.finding import Finding, Topic
+from ha_report.results.finding import Finding, Topic
 from ha_report.translation import Phrase
 from reports.text.formatting import list_text
 

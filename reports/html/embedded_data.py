@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.core import Source
 from reports.content.event_importance import most_severe_row
 from reports.content.report_data import Report
 from reports.exports.report_json import encoded_fields

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import NamedTuple
 
-from ha_report.incident.time_tolerances import AROUND_INCIDENT
+from ha_report.cluster.time_tolerances import AROUND_INCIDENT
 from ha_report.times import local, microseconds
 from reports.content.report_data import IncidentTab, Report
 from reports.incident_list.model import IncidentEntry

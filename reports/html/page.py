@@ -13,8 +13,8 @@ from typing import NamedTuple
 import jinja2
 from markupsafe import Markup
 
-from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.results.finding import Finding, Topic
+from ha_report.cluster.model.core import Source, base_name
+from ha_report.results.finding import Finding, Topic
 from ha_report.times import local
 from reports.content.differences_table import differences_table
 from reports.content.excerpts import shortened_story

@@ -1,8 +1,8 @@
 """The page's table of where each resource may run: which rows are folded, and the link target of each row."""
 
-from ha_report.incident.model.core import base_name
-from ha_report.incident.results.finding import Finding
-from ha_report.incident.results.placement_answers import ClusterAnswers, NodeAnswer, ResourceAnswers
+from ha_report.cluster.model.core import base_name
+from ha_report.results.finding import Finding
+from ha_report.results.placement_answers import ClusterAnswers, NodeAnswer, ResourceAnswers
 
 MAX_UNFOLDED_RESOURCES = 15  # a table as short as this needs no folding
 

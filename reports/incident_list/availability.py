@@ -4,14 +4,14 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.disruptions.all_disruptions import disruptions_of, planned_work_of
-from ha_report.disruptions.client_services import service_of, services_of
-from ha_report.disruptions.model import Disruption
-from ha_report.disruptions.service_downtime import services_without_downtime
-from ha_report.incident.facts.all_facts import facts_during
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.time_bounds import Bounds
-from ha_report.incident.incident import Incident, Window
+from ha_report.cluster.cluster_data import Incident, Window
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import FactKind
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.all_incidents import disruptions_of, planned_work_of
+from ha_report.incidents.client_services import service_of, services_of
+from ha_report.incidents.model import Disruption
+from ha_report.incidents.service_downtime import services_without_downtime
 
 
 class ServiceAvailability(NamedTuple):

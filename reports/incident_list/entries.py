@@ -2,21 +2,21 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.disruptions.all_disruptions import disruptions_of, planned_work_of
-from ha_report.disruptions.course import course_of, other_courses_of
-from ha_report.disruptions.model import Disruption
-from ha_report.disruptions.nowhere_to_run import change_at
-from ha_report.disruptions.service_downtime import services_without_downtime
-from ha_report.disruptions.their_findings import findings_by_number
-from ha_report.incident.facts.all_facts import facts_during
-from ha_report.incident.facts.lasting_facts import ids_of
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.time_bounds import Bounds
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Finding
-from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import describe_end, describe_start
+from ha_report.cluster.cluster_data import Incident
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.lasting_facts import ids_of
+from ha_report.facts.model import FactKind
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.all_incidents import disruptions_of, planned_work_of
+from ha_report.incidents.course import course_of, other_courses_of
+from ha_report.incidents.model import Disruption
+from ha_report.incidents.nowhere_to_run import change_at
+from ha_report.incidents.service_downtime import services_without_downtime
+from ha_report.incidents.their_findings import findings_by_number
+from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import describe_end, describe_start
 from reports.incident_list.model import IncidentEntry
 from reports.summary.told_incident import initial_finding, leading_finding, opening_statement, setback_finding
 

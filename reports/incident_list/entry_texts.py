@@ -3,14 +3,14 @@
 import math
 from collections.abc import Iterable
 
-from ha_report.disruptions.course import RecoveryCourse
-from ha_report.disruptions.model import ServiceOutage
-from ha_report.disruptions.outage_phases import PhaseKind
-from ha_report.incident.history.time_bounds import Bounds
-from ha_report.incident.time_tolerances import QUICK_RECOVERY
-from ha_report.incident.wording.times import fine_duration_text
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.course import RecoveryCourse
+from ha_report.incidents.model import ServiceOutage
+from ha_report.incidents.outage_phases import PhaseKind
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
+from ha_report.wording.times import fine_duration_text
 from reports.incident_list.model import IncidentEntry
 
 _PHASE_NAMES = {

@@ -2,9 +2,9 @@
 
 from typing import NamedTuple
 
-from ha_report.disruptions.course import RecoveryCourse
-from ha_report.incident.history.time_bounds import Bounds
-from ha_report.incident.model.core import Evidence
+from ha_report.cluster.model.core import Evidence
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.course import RecoveryCourse
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import short_title
 

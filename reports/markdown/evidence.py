@@ -4,12 +4,12 @@ from collections.abc import Collection, Iterator
 from itertools import groupby
 from operator import itemgetter
 
+from ha_report.cluster.model.core import Evidence, base_name
+from ha_report.cluster.time_order import MaybeTimed, untimed_first
+from ha_report.cluster.time_tolerances import LOG_REACHES_FAILURE
+from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.model.core import Evidence, base_name
-from ha_report.incident.results.finding import Aspect, Finding, Topic
-from ha_report.incident.time_order import MaybeTimed, untimed_first
-from ha_report.incident.time_tolerances import LOG_REACHES_FAILURE
+from ha_report.results.finding import Aspect, Finding, Topic
 from ha_report.times import SECOND, local, microseconds
 from ha_report.translation import Phrase
 from reports.content.differences_table import differences_table

@@ -2,9 +2,9 @@
 
 from collections.abc import Collection, Iterable, Iterator
 
+from ha_report.cluster.model.core import Evidence
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.results.finding import Aspect, Finding
+from ha_report.results.finding import Aspect, Finding
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts

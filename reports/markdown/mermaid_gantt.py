@@ -10,9 +10,9 @@ from datetime import datetime, timedelta
 from itertools import groupby
 from typing import NamedTuple
 
+from ha_report.facts.model import Fact
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.facts.model import Fact
-from ha_report.incident.wording.times import for_how_long
+from ha_report.wording.times import for_how_long
 from reports.content.report_data import Bar, Lane, Mark, Report
 from reports.markdown.escaping import shortened
 from reports.text.control_characters import one_line

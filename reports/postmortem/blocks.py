@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from ha_report.incident.wording.statements import Statement
 from ha_report.translation import Phrase
+from ha_report.wording.statements import Statement
 from reports.content.report_data import PostmortemBlock
 
 MAX_ITEMS = 12

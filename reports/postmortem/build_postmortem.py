@@ -2,16 +2,18 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.disruptions.outage_phases import PhaseKind
-from ha_report.incident.changes.model import TICKET
-from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.facts.all_facts import facts_during
-from ha_report.incident.facts.lasting_facts import facts_at_end, ongoing_facts_of_services
-from ha_report.incident.facts.model import FactKind, order_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.story.model import FactStep
-from ha_report.incident.time_order import known_times
-from ha_report.incident.wording.statements import (
+from ha_report.cluster.changes.model import TICKET
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.time_order import known_times
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.lasting_facts import facts_at_end, ongoing_facts_of_services
+from ha_report.facts.model import FactKind, order_of
+from ha_report.incidents.outage_phases import PhaseKind
+from ha_report.incidents.story.model import FactStep
+from ha_report.times import TimeWord
+from ha_report.translation import Phrase
+from ha_report.wording.statements import (
     Statement,
     describe_facts,
     describe_recurrence,
@@ -19,9 +21,7 @@ from ha_report.incident.wording.statements import (
     group_similar,
     statement_of,
 )
-from ha_report.incident.wording.times import time_formatter
-from ha_report.times import TimeWord
-from ha_report.translation import Phrase
+from ha_report.wording.times import time_formatter
 from reports.content.excerpts import important_step_indexes, story_step
 from reports.content.report_data import Postmortem, PostmortemBlock, Report
 from reports.postmortem import impact

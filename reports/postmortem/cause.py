@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.results.finding import Aspect, Basis, Finding, Topic
+from ha_report.facts.model import FactKind
+from ha_report.results.finding import Aspect, Basis, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
 from reports.postmortem.blocks import paragraph

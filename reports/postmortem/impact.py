@@ -2,21 +2,21 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.disruptions.client_services import service_of
-from ha_report.disruptions.model import ServiceOutage, total_length
-from ha_report.disruptions.service_downtime import with_planned_stop
-from ha_report.incident.cluster_config.lookups import is_user_service
-from ha_report.incident.facts.all_facts import facts_during, facts_of
-from ha_report.incident.facts.effects import INTENDED_DOWNTIME, OUTAGES
-from ha_report.incident.facts.model import Fact, FactKind, order_of
-from ha_report.incident.grouping import grouped
-from ha_report.incident.time_tolerances import APPROXIMATE_TIME
-from ha_report.incident.vendors.enqueue_replicas import enqueue_replicas
-from ha_report.incident.wording.resource_sentences import describe_total_downtime
-from ha_report.incident.wording.slots import Slots
-from ha_report.incident.wording.statements import Statement, describe_facts, statement_of
-from ha_report.incident.wording.times import since_phrase, time_formatter, when_phrase
+from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
+from ha_report.facts.all_facts import facts_during, facts_of
+from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.model import ServiceOutage, total_length
+from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
+from ha_report.vendors.enqueue_replicas import enqueue_replicas
+from ha_report.wording.resource_sentences import describe_total_downtime
+from ha_report.wording.slots import Slots
+from ha_report.wording.statements import Statement, describe_facts, statement_of
+from ha_report.wording.times import since_phrase, time_formatter, when_phrase
 from reports.incident_list.entry_texts import for_length, including_planned_stop
 from reports.postmortem.scope import PostmortemScope
 from reports.summary.healthy_headline import has_logs

@@ -2,11 +2,11 @@
 
 from collections.abc import Collection, Iterable
 
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.changes.all_changes import changes_of
-from ha_report.incident.cluster_config.lookups import known_nodes
-from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.node_system import system_of
 from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
 

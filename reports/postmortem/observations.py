@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.disruptions.all_disruptions import disruptions_of
-from ha_report.incident.results.finding import Aspect, Finding
-from ha_report.incident.results.trouble_evidence import Clue
-from ha_report.incident.time_tolerances import SETTLED
-from ha_report.incident.wording.times import time_formatter
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.results.finding import Aspect, Finding
+from ha_report.results.trouble_evidence import Clue
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
+from ha_report.wording.times import time_formatter
 from reports.content.report_data import PostmortemBlock
 from reports.postmortem.blocks import bullets, paragraph
 from reports.postmortem.scope import PostmortemScope

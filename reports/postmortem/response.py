@@ -2,18 +2,18 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.disruptions.course import RecoveryCourse
-from ha_report.incident.changes.model import COMMAND
-from ha_report.incident.facts.all_facts import fact_with_id
-from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
-from ha_report.incident.facts.lasting_facts import ids_of
-from ha_report.incident.facts.model import Fact, FactKind, order_of
-from ha_report.incident.story.model import FactStep
-from ha_report.incident.time_tolerances import NAMED_COMMAND_CHANGES_CIB
-from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import Statement, describe_start, statement_of
-from ha_report.incident.wording.times import time_formatter
+from ha_report.cluster.changes.model import COMMAND
+from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.effects import OUTAGES, TRANSFERS
+from ha_report.facts.lasting_facts import ids_of
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.incidents.course import RecoveryCourse
+from ha_report.incidents.story.model import FactStep
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import Statement, describe_start, statement_of
+from ha_report.wording.times import time_formatter
 from reports.content.report_data import PostmortemBlock
 from reports.incident_list.entry_texts import phase_texts
 from reports.postmortem.blocks import bullets, paragraph

@@ -4,17 +4,17 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
-from ha_report.disruptions.all_disruptions import disruptions_of
-from ha_report.disruptions.course import RecoveryCourse
-from ha_report.disruptions.model import Disruption
-from ha_report.incident.cluster_config.lookups import is_user_service, primitives_in
-from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
-from ha_report.incident.facts.effects import OUTAGES, with_effects
-from ha_report.incident.facts.model import Fact, FactKind, order_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Aspect, Finding, Part, Topic
-from ha_report.incident.time_tolerances import NEW_MEMBERSHIP
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import is_user_service, primitives_in
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
+from ha_report.facts.effects import OUTAGES, with_effects
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.course import RecoveryCourse
+from ha_report.incidents.model import Disruption
+from ha_report.results.finding import Aspect, Finding, Part, Topic
 from ha_report.times import microseconds
 from reports.content.report_data import Report
 from reports.summary.told_incident import initial_finding

@@ -3,22 +3,22 @@
 from collections.abc import Sequence
 from operator import attrgetter
 
+from ha_report.cluster.changes.model import CHANGED, COMMAND, CONFIGURATION_KINDS, NODE_KINDS
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import BRIEF_OUTAGE, RECENT_COMMAND, ROUNDING
+from ha_report.facts.all_facts import facts_following
+from ha_report.facts.effects import FENCING_RESULTS, OUTAGES
+from ha_report.facts.lasting_facts import facts_at_end
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.changes.model import CHANGED, COMMAND, CONFIGURATION_KINDS, NODE_KINDS
-from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.facts.all_facts import facts_following
-from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES
-from ha_report.incident.facts.lasting_facts import facts_at_end
-from ha_report.incident.facts.model import Fact, FactKind, order_of
-from ha_report.incident.facts.of_changes_and_jobs import change_facts
-from ha_report.incident.results.finding import Aspect
-from ha_report.incident.story.model import FactStep
-from ha_report.incident.time_tolerances import BRIEF_OUTAGE, RECENT_COMMAND, ROUNDING
-from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import describe_start
+from ha_report.incidents.story.model import FactStep
+from ha_report.results.finding import Aspect
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import describe_start
 from reports.postmortem.scope import PostmortemScope
 from reports.postmortem.timeline_steps import condensed
 

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.cluster_config.lookups import group_of
-from ha_report.incident.facts.all_facts import facts_during
-from ha_report.incident.facts.effects import TRANSFERS
-from ha_report.incident.facts.model import Fact, FactKind, order_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.story.model import FactStep
-from ha_report.incident.wording.statements import Statement, describe_start, displayed_time
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import group_of
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.effects import TRANSFERS
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.incidents.story.model import FactStep
+from ha_report.wording.statements import Statement, describe_start, displayed_time
 from reports.postmortem.scope import PostmortemScope
 
 

@@ -2,15 +2,15 @@
 
 from collections.abc import Iterable, Sequence
 
-from ha_report.disruptions.model import Disruption
-from ha_report.disruptions.their_findings import findings_in
-from ha_report.incident.history.last_state import is_down_now, resource_location
-from ha_report.incident.history.service_state import ServiceState, down_resources
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.line_map import in_original_lines
-from ha_report.incident.model.core import FailedOperation, base_name
-from ha_report.incident.results.finding import Finding
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import FailedOperation, base_name
+from ha_report.history.last_state import is_down_now, resource_location
+from ha_report.history.service_state import ServiceState, down_resources
+from ha_report.incidents.model import Disruption
+from ha_report.incidents.their_findings import findings_in
+from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.placement.intended_stops import present_state
+from ha_report.results.finding import Finding
 from ha_report.times import utc
 from reports.content.node_cards import node_names
 from reports.summary.headline import verdict_of

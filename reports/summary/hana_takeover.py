@@ -2,11 +2,11 @@
 
 from collections.abc import Collection
 
-from ha_report.incident.cluster_config.lookups import parameters_of, states_of
-from ha_report.incident.history.last_state import resource_location
-from ha_report.incident.incident import Incident
-from ha_report.incident.vendors.hana_replication import PRIMARY, HanaSite, active_primary, hana_databases, sites_at
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import parameters_of, states_of
+from ha_report.history.last_state import resource_location
 from ha_report.translation import Phrase
+from ha_report.vendors.hana_replication import PRIMARY, HanaSite, active_primary, hana_databases, sites_at
 from reports.summary.summary_data import StateLine
 
 

@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 from datetime import timedelta
 
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.service_state import ServiceState
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Depth, Finding, Topic
-from ha_report.incident.story.outdated import is_outdated
-from ha_report.incident.time_tolerances import LONG_AGO
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.time_tolerances import LONG_AGO
+from ha_report.history.last_state import is_node_up
+from ha_report.history.service_state import ServiceState
+from ha_report.incidents.story.outdated import is_outdated
+from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.times import instant
 from reports.summary.healthy_headline import fail_count_sentences, no_failure_verdict, snapshot_problem_sentences
 from reports.summary.summary_data import FailureGroup, Verdict

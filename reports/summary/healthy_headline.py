@@ -4,17 +4,17 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
 
-from ha_report.incident.cluster_config.lookups import configurations
-from ha_report.incident.facts.all_facts import facts_of
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import stopped_everywhere
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.service_state import ServiceState
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import InputFile
-from ha_report.incident.nodes.drbd_status import devices_in_sync
-from ha_report.incident.results.finding import Aspect, Finding, Topic
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import configurations
+from ha_report.cluster.model.core import InputFile
+from ha_report.cluster.nodes.drbd_status import devices_in_sync
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import stopped_everywhere
+from ha_report.history.periods import history_of
+from ha_report.history.service_state import ServiceState
 from ha_report.placement.intended_stops import stopped_as_configured
+from ha_report.results.finding import Aspect, Finding, Topic
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import labelled_parts

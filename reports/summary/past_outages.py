@@ -2,15 +2,15 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.disruptions.all_disruptions import disruptions_of, planned_work_of
-from ha_report.disruptions.model import Disruption, ServiceOutage, likely_length_us
-from ha_report.disruptions.service_downtime import with_planned_stop
-from ha_report.incident.facts.lasting_facts import ids_of
-from ha_report.incident.facts.model import FactKind, order_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.wording.resource_sentences import how_often
-from ha_report.incident.wording.times import time_formatter
+from ha_report.cluster.cluster_data import Incident
+from ha_report.facts.lasting_facts import ids_of
+from ha_report.facts.model import FactKind, order_of
+from ha_report.incidents.all_incidents import disruptions_of, planned_work_of
+from ha_report.incidents.model import Disruption, ServiceOutage, likely_length_us
+from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
+from ha_report.wording.resource_sentences import how_often
+from ha_report.wording.times import time_formatter
 from reports.incident_list.entry_texts import for_length, including_planned_stop
 from reports.summary.summary_data import StateLine
 from reports.text.formatting import list_text

@@ -2,21 +2,21 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.cluster_config.lookups import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import (
     group_of,
     is_user_service,
     multi_node_resources,
     stack_facts,
     states_of,
 )
-from ha_report.incident.cluster_config.service_names import has_hana
-from ha_report.incident.facts.all_facts import facts_of
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import resource_location
-from ha_report.incident.history.service_state import ServiceState, impaired_resources
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import PROMOTED, base_name
-from ha_report.incident.results.finding import Finding
+from ha_report.cluster.config.service_names import has_hana
+from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import resource_location
+from ha_report.history.service_state import ServiceState, impaired_resources
+from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
 from reports.summary.summary_data import StateLine, Verdict
 from reports.text.formatting import list_text

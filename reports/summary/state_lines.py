@@ -3,32 +3,32 @@
 from collections.abc import Iterator, Mapping, Sequence
 from operator import attrgetter
 
-from ha_report.disruptions.model import Disruption
-from ha_report.incident.facts.all_facts import facts_of, facts_of_node
-from ha_report.incident.facts.lasting_facts import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.time_order import known_times
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_GATHERING
+from ha_report.facts.all_facts import facts_of, facts_of_node
+from ha_report.facts.lasting_facts import (
     facts_at_end,
     facts_of_services,
     ids_of,
     ongoing_facts_of_nodes,
     ongoing_facts_of_services,
 )
-from ha_report.incident.facts.model import Fact, FactKind, order_of
-from ha_report.incident.facts.planned_stops import planned_stop_before
-from ha_report.incident.history.final_status import Members, NodeOutage
-from ha_report.incident.history.service_state import Outage, ServiceState
-from ha_report.incident.history.time_bounds import Bounds
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import base_name
-from ha_report.incident.time_order import known_times
-from ha_report.incident.time_tolerances import APPROXIMATE_TIME, ONE_GATHERING
-from ha_report.incident.wording.times import (
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.planned_stops import planned_stop_before
+from ha_report.history.final_status import Members, NodeOutage
+from ha_report.history.service_state import Outage, ServiceState
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.model import Disruption
+from ha_report.times import SECOND, TimeWord
+from ha_report.translation import Phrase
+from ha_report.wording.times import (
     common_since_phrase,
     duration_text,
     since_phrase,
     time_formatter,
 )
-from ha_report.times import SECOND, TimeWord
-from ha_report.translation import Phrase
 from reports.summary.past_outages import recovered_lines
 from reports.summary.summary_data import StateLine
 from reports.text.formatting import list_text

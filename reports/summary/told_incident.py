@@ -2,16 +2,16 @@
 
 from collections.abc import Sequence
 
-from ha_report.disruptions.all_disruptions import disruptions_of
-from ha_report.disruptions.course import course_of
-from ha_report.disruptions.model import Disruption
-from ha_report.disruptions.their_findings import disruptions_about
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Basis, Depth, Finding, Topic
-from ha_report.incident.wording.statements import Statement, describe_start
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import quotes
+from ha_report.facts.model import FactKind
+from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.course import course_of
+from ha_report.incidents.model import Disruption
+from ha_report.incidents.their_findings import disruptions_about
+from ha_report.results.finding import Basis, Depth, Finding, Topic
 from ha_report.translation import Phrase
+from ha_report.wording.statements import Statement, describe_start
 from reports.summary.headline import finding_verdict
 from reports.summary.summary_data import Verdict
 

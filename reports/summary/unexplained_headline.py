@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from datetime import timedelta
 
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Evidence, FailedOperation
-from ha_report.incident.time_tolerances import ROUNDING, USUAL_AGENT_RUN
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import Evidence, FailedOperation
+from ha_report.cluster.time_tolerances import ROUNDING, USUAL_AGENT_RUN
 from ha_report.translation import Phrase
 from reports.content.event_importance import event_table_of
 from reports.content.event_table import EventRow, EventTable

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 
-from ha_report.incident.model.core import GATHERED_BY, HARMLESS_SKIPS
+from ha_report.cluster.model.core import GATHERED_BY, HARMLESS_SKIPS
 from ha_report.translation import Phrase
 from reports.content.report_data import Report
 from reports.text.formatting import list_text

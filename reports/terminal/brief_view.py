@@ -6,7 +6,7 @@ Explanations are cut to fit.  Steps never are: a sentence may warn of the comman
 from collections.abc import Iterable, Iterator
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.results.finding import Aspect
+from ha_report.results.finding import Aspect
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import LabelledParts, labelled_parts, row_title, short_title
 from reports.findings.remedy_steps import RemedyStep, first_steps, numbered_steps

@@ -6,7 +6,7 @@ Where that is too long, the least important parts are left to `--all`.  No sente
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal, NamedTuple
 
-from ha_report.incident.results.finding import Aspect, Finding, Topic
+from ha_report.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.excerpts import key_steps
 from reports.content.report_data import Report, StoryStep

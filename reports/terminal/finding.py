@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.results.finding import Aspect, Basis, Finding
+from ha_report.cluster.model.core import Evidence
+from ha_report.results.finding import Aspect, Basis, Finding
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from reports.findings.evidence_parts import with_clues

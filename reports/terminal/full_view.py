@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from ha_report.incident.model.core import InputFile
+from ha_report.cluster.model.core import InputFile
 from ha_report.translation import Phrase
 from reports.content.excerpts import shortened_story
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role

@@ -7,9 +7,9 @@ from heapq import merge
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.reader.message import LogMessage
-from ha_report.incident.reader.routine import reports_trouble
+from ha_report.cluster.model.core import Evidence
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.routine import reports_trouble
 from ha_report.times import instant
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line, visible

@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 from functools import partial
 
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.incident.facts.all_facts import facts_of, facts_of_node, facts_of_resource
-from ha_report.incident.facts.interruptions import interruptions
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.history.run_intervals import RunInterval, run_intervals_of
-from ha_report.incident.incident import Incident, per_incident
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.facts.all_facts import facts_of, facts_of_node, facts_of_resource
+from ha_report.facts.interruptions import interruptions
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.times import microseconds
 from reports.content.report_data import Bar, Lane
 

@@ -9,19 +9,19 @@ from datetime import datetime, timedelta
 from itertools import chain, islice, product
 from string import ascii_uppercase
 
-from ha_report.incident.cluster_config.lookups import known_nodes
-from ha_report.incident.event_lookups import events_at
-from ha_report.incident.facts.network_episodes import fact_of_partition
-from ha_report.incident.history.model import Span
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import all_run_intervals
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Evidence, Source
-from ha_report.incident.nodes.partitions import Partition, partitions
-from ha_report.incident.time_tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
-from ha_report.incident.wording.phrases import listed
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.event_lookups import events_at
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.nodes.partitions import Partition, partitions
+from ha_report.cluster.time_tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
+from ha_report.facts.network_episodes import fact_of_partition
+from ha_report.history.model import Span
+from ha_report.history.periods import history_of
+from ha_report.history.run_intervals import all_run_intervals
 from ha_report.numerals import natural_sort_key
 from ha_report.times import instant, microseconds, utc
+from ha_report.wording.phrases import listed
 from reports.content.event_importance import event_table_of
 from reports.content.report_data import Bar, Lane, Mark, Timeline
 from reports.text.formatting import message_text

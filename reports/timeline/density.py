@@ -10,10 +10,10 @@ from datetime import datetime
 from itertools import accumulate, compress, count
 from operator import add, sub
 
-from ha_report.incident.event_lookups import has_time
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import InputFile
-from ha_report.incident.model.timed_event import TimedEvent
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import has_time
+from ha_report.cluster.model.core import InputFile
+from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.interpolation import counts_before, interpolate
 from ha_report.times import microseconds
 from reports.content.report_data import Density

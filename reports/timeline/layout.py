@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.incident.model.core import Evidence, Source
+from ha_report.cluster.model.core import Evidence, Source
 from ha_report.times import EPOCH
 from ha_report.translation import Phrase
 from reports.content.report_data import Bar, Density, Lane, Mark, Timeline

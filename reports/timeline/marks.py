@@ -8,8 +8,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     TimeIndex,
     distinct_events,
@@ -18,20 +18,20 @@ from ha_report.incident.event_lookups import (
     file_rank,
     has_time,
 )
-from ha_report.incident.facts.all_facts import facts_of
-from ha_report.incident.facts.effects import is_recovery
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.run_intervals import RunInterval, all_run_intervals
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
-from ha_report.incident.model.timed_event import TimedEvent
-from ha_report.incident.story.changes import change_steps
-from ha_report.incident.time_order import with_times
-from ha_report.incident.time_tolerances import PLAN_REPEATED
-from ha_report.incident.wording.statements import Statement, describe_end, describe_start
+from ha_report.cluster.model.core import Event, Evidence, FailedOperation, Source, base_name
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.time_order import with_times
+from ha_report.cluster.time_tolerances import PLAN_REPEATED
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.effects import is_recovery
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_failures import failed_facts
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.absences import Onset
+from ha_report.history.run_intervals import RunInterval, all_run_intervals
+from ha_report.incidents.story.changes import change_steps
 from ha_report.times import instant, microseconds, utc
+from ha_report.wording.statements import Statement, describe_end, describe_start
 from reports.content.report_data import Mark
 from reports.text.formatting import operation_text, result_text
 

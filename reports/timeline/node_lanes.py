@@ -4,19 +4,19 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 
-from ha_report.incident.changes.revisions import saved_configurations
-from ha_report.incident.cluster_config.lookups import TRUE
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_of, timed_between, written_by
-from ha_report.incident.facts.all_facts import facts_of_node
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.history.absences import Onset, absences_of
-from ha_report.incident.history.dc_and_modes import dc_times
-from ha_report.incident.history.model import Membership, NodePeriod, Span
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import Configuration
-from ha_report.incident.model.core import Event, Evidence, Source
-from ha_report.incident.time_tolerances import LOSS_REPORTED
+from ha_report.cluster.changes.revisions import saved_configurations
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import TRUE
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_of, timed_between, written_by
+from ha_report.cluster.model.configuration import Configuration
+from ha_report.cluster.model.core import Event, Evidence, Source
+from ha_report.cluster.time_tolerances import LOSS_REPORTED
+from ha_report.facts.all_facts import facts_of_node
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.absences import Onset, absences_of
+from ha_report.history.dc_and_modes import dc_times
+from ha_report.history.model import Membership, NodePeriod, Span
+from ha_report.history.periods import history_of
 from ha_report.times import instant
 from reports.content.report_data import Bar
 

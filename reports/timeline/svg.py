@@ -13,10 +13,10 @@ from typing import NamedTuple
 
 from markupsafe import Markup, escape
 
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.time_tolerances import STANDBY_STOPS
-from ha_report.incident.wording.times import for_how_long, since_phrase
+from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.time_tolerances import STANDBY_STOPS
 from ha_report.times import instant
+from ha_report.wording.times import for_how_long, since_phrase
 from reports.content.report_data import Bar, Lane, Mark
 from reports.text.formatting import clock_text
 from reports.timeline.affected_lanes import with_members

@@ -14,9 +14,9 @@ from click.testing import CliRunner
 
 from ha_report import demo
 from ha_report.assistant.open_bundle import BundleOptions, open_bundle
+from ha_report.cluster.cluster_data import ALL_TIMES
 from ha_report.commands.main import main
 from ha_report.commands.mcp import PACKAGES
-from ha_report.incident.incident import ALL_TIMES
 from tests.assistant.client import PROGRAM, served
 from tests.support.paths import ROOT
 

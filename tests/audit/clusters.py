@@ -2,7 +2,7 @@
 
 from ha_report.audit.audit import audit_of
 from ha_report.audit.rehearsal import rehearsal_of
-from ha_report.incident.incident import FileFacts
+from ha_report.cluster.cluster_data import FileFacts
 from ha_report.reading import read_incident
 from tests.placement.cibs import ONLINE, history, operation, settings, started, state
 

@@ -1,7 +1,7 @@
 """Healthy clusters of the field get no alarm, unless a spare node is really missing."""
 
 from ha_report.audit.audit import audit_of
-from ha_report.incident.results.check_result import CheckLevel
+from ha_report.results.check_result import CheckLevel
 from tests.support.all_cases import each_case
 
 CONTROLS = {

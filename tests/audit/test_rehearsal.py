@@ -5,7 +5,7 @@ import runpy
 import pytest
 
 from ha_report.audit import rehearsal, resource_components
-from ha_report.incident.results.audit import PreconditionState
+from ha_report.results.audit import PreconditionState
 from tests.audit.clusters import (
     APP,
     APP_RUNS,

@@ -6,9 +6,9 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.incident.results.audit import StartPrediction
+from ha_report.results.audit import StartPrediction
 from tests.audit.clusters import addresses, cib, rehearsed, running, service, told
-from tests.diagnosis.investigation.two_nodes import mounts
+from tests.diagnosis.causes.two_nodes import mounts
 
 UNIT = service(agent="shop", server="ledger:5432").replace('class="ocf" provider="heartbeat"', 'class="systemd"')
 GROUP = f'<group id="g">{service("fs", "Filesystem", directory="/srv/data")}{service("ip", "IPaddr2", ip="192.0.2.50")}{UNIT}</group>'

@@ -6,9 +6,8 @@ import re
 import pytest
 from click.testing import CliRunner
 
-from ha_report.commands.main import main
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import (
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import (
     Account,
     Agent,
     HostEntry,
@@ -17,7 +16,8 @@ from ha_report.incident.model.node_system import (
     SystemFacts,
     UnitFile,
 )
-from ha_report.incident.results.audit import StartPrediction
+from ha_report.commands.main import main
+from ha_report.results.audit import StartPrediction
 from tests.audit.clusters import addresses, bundle, cib, fates, rehearsed, running, service, told
 
 LINE = Source("node01/cib.xml", 1)

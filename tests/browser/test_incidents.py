@@ -9,7 +9,7 @@ from reports.write_report import write_report
 from tests.browser.axe import AXE, RUN
 from tests.browser.copies import CATCH, file_next_to
 from tests.browser.pages import found, lines_in_view, media, on_paper, opened, seen, texts
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 pytestmark = pytest.mark.browser
 HEADLINES = "#verdict :is(h1, .headline)"

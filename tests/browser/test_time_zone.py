@@ -9,12 +9,12 @@ from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.wording.phrases import format_time
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import format_time
 from tests.browser.pages import found, opened, page_of, seen, texts
 from tests.browser.timelines import drag, settled
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, nic_none
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 pytestmark = pytest.mark.browser
 TOKYO = timezone(timedelta(hours=9))

@@ -15,7 +15,7 @@ from click.testing import CliRunner
 
 from ha_report import __version__, demo
 from ha_report.commands.main import main
-from tests.support.incidents import DATA, set_date
+from tests.support.cluster_data import DATA, set_date
 from tests.support.paths import ROOT
 
 RECORDED = ROOT / "tests/data/outputs.txt"

@@ -6,9 +6,9 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.requested_window import AskedWindow
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.requested_window import AskedWindow
 from ha_report.reading import read_incident
 from ha_report.times import microseconds
 

@@ -7,7 +7,7 @@ import pytest
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from reports.summary.headline import finding_verdict
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 from tests.support.small_cases import NAMES, findings_on
 
 # How texts say that the reason is elsewhere or unknown.

@@ -6,18 +6,18 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.model.core import Evidence
 from ha_report.commands.show import show
 from ha_report.diagnosis import engine
 from ha_report.diagnosis.claims.graph import TESTS
 from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
 from ha_report.diagnosis.trace import trace_of
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.results.finding import Claim, Depth, Finding
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
+from ha_report.results.finding import Claim, Depth, Finding
 from tests.support.all_cases import each_case
+from tests.support.cluster_data import DATA, copied, incident_of
 from tests.support.growth import grows_evenly
-from tests.support.incidents import DATA, copied, incident_of
 from tests.support.small_cases import FOLDERS
 
 NOON = datetime(2026, 11, 23, 12, tzinfo=timezone.utc)

@@ -8,7 +8,7 @@ from benchmarks.generate import generate
 from benchmarks.growing import Cluster
 from ha_report.diagnosis.engine import diagnosis_of
 from ha_report.diagnosis.findings import equal_failures
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 DAY = timedelta(days=1)
 COMPARED = " The first and the latest were investigated; the others have the same result and messages."

@@ -3,10 +3,10 @@
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.operations.failed_and_healthy_periods import timeout_ms_in
 from ha_report.commands.show import show
-from ha_report.incident.operations.failed_and_healthy_periods import timeout_ms_in
-from ha_report.incident.results.finding import Aspect
-from tests.support.incidents import diagnosed, set_date
+from ha_report.results.finding import Aspect
+from tests.support.cluster_data import diagnosed, set_date
 
 OTHERS = [f"May  4 09:00:00 red backupd[7]: cannot read /home/{number}: Permission denied" for number in range(1500)]
 DENIED = "cannot open /srv/vault/keyring.db: Permission denied"

@@ -1,9 +1,9 @@
 """The cause that `why` gives for a failure that kept a resource off a node."""
 
+from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.why.failure_causes import with_failure_causes
-from ha_report.incident.operations.folded_failures import failures
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
-from tests.diagnosis.investigation.two_units import opener, result
+from tests.diagnosis.probes.two_units import opener, result
 
 
 def test_a_failure_that_no_finding_quotes_has_the_words_of_the_agent(tmp_path):

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 pytestmark = [pytest.mark.long, pytest.mark.field]
 

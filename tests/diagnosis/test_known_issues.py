@@ -8,8 +8,8 @@ from ha_report.diagnosis.rules.setup.known_issues import DETECTORS, ISSUES_WITH_
 from ha_report.fleet.report_page import known_bugs
 from ha_report.knowledge.affected_versions import best_release, is_package_version, issues_of, version_numbers
 from ha_report.knowledge.base import known_issues
+from tests.support.cluster_data import DATA, copied, diagnosed, diagnosed_copy
 from tests.support.each_row import by_id, for_each
-from tests.support.incidents import DATA, copied, diagnosed, diagnosed_copy
 
 CASE = DATA / "known-issue" / "positive"
 UPSTREAM = r"https://github\.com/(ClusterLabs|corosync|kronosnet)/[\w-]+/(commit/[0-9a-f]{8,40}|pull/\d+)"

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.incident.results.finding import Aspect
-from tests.support.incidents import diagnosed
+from ha_report.results.finding import Aspect
+from tests.support.cluster_data import diagnosed
 from tests.support.paths import ROOT
 
 CASES = ROOT / "tests/data/rules"

@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.rules.setup.known_issues import DETECTORS
 from ha_report.knowledge.affected_versions import best_release, issues_of
 from ha_report.knowledge.base import daemon_symptoms
-from tests.support.incidents import diagnosed, incident_of
+from tests.support.cluster_data import diagnosed, incident_of
 
 REPEATED_REASON = """\
 Failed Resource Actions:

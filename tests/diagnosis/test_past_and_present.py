@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from reports.content.build_report import build_report
-from tests.support.incidents import incident_of, set_date
+from tests.support.cluster_data import incident_of, set_date
 
 STATUS = """Cluster Summary:
   * Stack: corosync

@@ -3,8 +3,8 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.history.service_state import service_state
-from tests.support.incidents import diagnosed, incident_of
+from ha_report.history.service_state import service_state
+from tests.support.cluster_data import diagnosed, incident_of
 
 RESULT = (
     "crmd:   notice: process_lrm_event:\tResult of promote operation for p_db on node1: 1 (unknown error) | call=101"

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.findings import state_clauses
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 STATUS = """\
 Cluster Summary:

@@ -5,11 +5,11 @@ from datetime import datetime, timezone
 
 import pytest
 
-from ha_report.incident.results.finding import Aspect
 from ha_report.knowledge.base import symptoms
+from ha_report.results.finding import Aspect
 from parsers.logs.line_headers import LineReader
+from tests.support.cluster_data import diagnosed, set_date
 from tests.support.each_row import by_id, for_each
-from tests.support.incidents import diagnosed, set_date
 
 FAILED_S = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=timezone.utc).timestamp())
 # The examples of these rows name no port, so no fact could contradict them.

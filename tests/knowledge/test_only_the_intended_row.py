@@ -6,12 +6,12 @@ from functools import cache
 
 import pytest
 
-from ha_report.diagnosis.investigation.daemon_problems import symptom_of
-from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
+from ha_report.diagnosis.causes.daemon_problems import symptom_of
+from ha_report.diagnosis.causes.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from parsers.logs.line_headers import LineReader
 from tests.knowledge import installed_messages
-from tests.support.incidents import SYMPTOMS
+from tests.support.cluster_data import SYMPTOMS
 
 ERRORS = ("No such file or directory", "Permission denied", "No such process", "Invalid argument")
 

@@ -5,7 +5,7 @@ import time
 
 import pytest
 
-from ha_report.incident.nodes.node_system import system_of
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.reading import read_incident
 
 pytestmark = pytest.mark.cluster

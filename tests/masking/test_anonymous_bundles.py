@@ -17,7 +17,7 @@ from collectors.redaction.common_words import SYSTEM_USERS
 from collectors.redaction.settings.keywords import is_in_vocabulary
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES, redact_with_bait
 from tests.support.all_cases import each_case
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 # The finding rests on two addresses that differ in one digit, which their pseudonyms do not.
 LESS_CERTAIN = {"wrong-subnet"}

@@ -3,8 +3,8 @@
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.model.core import Evidence
 from ha_report.commands.main import main
-from ha_report.incident.model.core import Evidence
 from ha_report.masking.mask import Mask
 from tests.masking.failed_unit import CIB, bundle, outputs
 from tests.masking.outputs import run

@@ -7,8 +7,8 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.model.core import WRITTEN_BY_HA_REPORT, Evidence
 from ha_report.commands.main import main
-from ha_report.incident.model.core import WRITTEN_BY_HA_REPORT, Evidence
 from parsers.file_kinds import recognise_file
 from parsers.read import ReadOptions, read
 from parsers.source_files import FoundFile

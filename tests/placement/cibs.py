@@ -2,7 +2,7 @@
 
 from datetime import datetime, timezone
 
-from ha_report.incident.model.core import base_name
+from ha_report.cluster.model.core import base_name
 from ha_report.placement.model import ResourceKind
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.schedule import evaluate, scheduler_result

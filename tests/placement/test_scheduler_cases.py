@@ -9,7 +9,7 @@ from pathlib import PurePath
 
 import pytest
 
-from ha_report.incident.model.core import base_name
+from ha_report.cluster.model.core import base_name
 from ha_report.placement.assignment.blocked import find_blocks
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.values import score_of

@@ -10,7 +10,7 @@ import pytest
 from tests.project.product_modules import SOURCES, module_of
 from tests.support.paths import ROOT
 
-# From the bottom up.  The most specific name counts: ha_report.incident is not ha_report.
+# From the bottom up.  The most specific name counts: ha_report.cluster is not ha_report.
 LAYERS = (
     ("ha_report",),
     (
@@ -21,9 +21,9 @@ LAYERS = (
         "ha_report.interpolation",
     ),
     ("ha_report.files",),
-    ("ha_report.incident", "ha_report.demo", "ha_report.knowledge"),
+    ("ha_report.cluster", "ha_report.demo", "ha_report.knowledge"),
     ("ha_report.placement",),
-    ("ha_report.disruptions",),
+    ("ha_report.incidents",),
     ("ha_report.diagnosis", "parsers", "collectors", "reports"),
     ("ha_report.open_sources", "ha_report.audit", "ha_report.masking"),
     ("ha_report.reading", "ha_report.page_logs", "ha_report.validate_symptom_file"),
@@ -130,7 +130,7 @@ def test_no_module_has_more_than_400_lines():
 @pytest.mark.parametrize(
     ("module", "source"),
     [
-        ("ha_report.incident.model.core", "from ha_report.diagnosis import engine"),
+        ("ha_report.cluster.model.core", "from ha_report.diagnosis import engine"),
         ("ha_report.placement.model", "from ha_report.diagnosis.advice import start"),
         ("ha_report.diagnosis.claims.ranking", "from ha_report.diagnosis.rules.nodes import lost_nodes"),
         ("ha_report.diagnosis.rules.nodes.lost_nodes", "from ha_report.diagnosis.rules.network import split_brain"),
@@ -183,7 +183,7 @@ def test_rules_leave_times_and_impact_to_the_facts():
 @pytest.mark.parametrize(
     "source",
     [
-        "from ha_report.incident.wording.phrases import format_time as at",
+        "from ha_report.wording.phrases import format_time as at",
         "finding.time.strftime('%T')",
         "event_lookups.between(events, first, last)",
         "logged_during(incident, node, (time_us - SOON, time_us), 'quorum')",

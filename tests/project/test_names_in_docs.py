@@ -65,6 +65,6 @@ def test_modules_and_folders_exist(page):
 
 def test_the_architecture_names_every_package():
     text = (ROOT / "docs/architecture.md").read_text()
-    parents = ("ha_report", "ha_report/diagnosis", "ha_report/incident", "collectors", "parsers", "reports")
+    parents = ("ha_report", "ha_report/diagnosis", "ha_report/cluster", "collectors", "parsers", "reports")
     packages = [marker.parent for parent in parents for marker in (ROOT / parent).glob("*/__init__.py")]
     assert [package for package in packages if f"{package.name}/" not in text] == []

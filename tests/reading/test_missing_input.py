@@ -11,8 +11,8 @@ import pytest
 
 from collectors.archives.limits import UnpackLimits
 from ha_report import open_sources
+from ha_report.cluster.config.lookups import sbd_settings
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.cluster_config.lookups import sbd_settings
 from ha_report.reading import read_incident
 from parsers.network.reader import is_truncated
 from tests.reading.sources import RESULT, failed, inputs, manifest, read, shown, write

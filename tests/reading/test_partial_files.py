@@ -7,11 +7,11 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.incident.history.last_state import is_down_now, is_node_up
+from ha_report.history.last_state import is_down_now, is_node_up
 from ha_report.knowledge.site import site_files
 from ha_report.knowledge.toml_files import parse_toml
 from tests.reading.sources import manifest, shown, write
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 STATUS = """\
 Cluster name: demo

@@ -3,7 +3,7 @@
 import pytest
 
 from parsers.logs.line_headers import LineReader
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 LOGS = {
     "filesystem-no-device": (

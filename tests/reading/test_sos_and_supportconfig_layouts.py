@@ -11,9 +11,9 @@ from click.testing import CliRunner
 
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.unpack import unpack
+from ha_report.cluster.config.lookups import configurations, sbd_settings
 from ha_report.commands.analyze import analyze
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.cluster_config.lookups import configurations, sbd_settings
 from ha_report.reading import read_incident
 from parsers.source_files import MemberChoice
 from tests.reading.sos_report import DECOY, LOG, SOS, TOP, read_packed, tar_with

@@ -2,11 +2,11 @@
 
 import pytest
 
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.unit_setup import unit_on
+from ha_report.cluster.operations.cron_and_timer_jobs import jobs_before
+from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.nodes.unit_setup import unit_on
-from ha_report.incident.operations.cron_and_timer_jobs import jobs_before
-from ha_report.incident.operations.folded_failures import failures
 from ha_report.reading import read_incident
 from ha_report.times import SECOND
 from tests.reading.sos_report import SOS, TOP, read_packed, tar_with

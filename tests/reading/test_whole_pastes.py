@@ -3,9 +3,9 @@
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.config.lookups import configurations
 from ha_report.commands.show import show
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.times import instant
 from tests.reading.sources import read, write
 

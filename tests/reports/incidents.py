@@ -2,9 +2,8 @@
 
 from datetime import datetime, timezone
 
-from ha_report.diagnosis.engine import rules
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import (
     ClusterFacts,
     Event,
     Evidence,
@@ -16,7 +15,8 @@ from ha_report.incident.model.core import (
     Snapshot,
     Source,
 )
-from ha_report.incident.results.finding import Claim, Finding
+from ha_report.diagnosis.engine import rules
+from ha_report.results.finding import Claim, Finding
 
 VERSION = "0.1"
 BEGIN = datetime(2026, 11, 23, 2, 1, tzinfo=timezone.utc)

@@ -15,7 +15,7 @@ from reports.html import page
 from reports.markdown import ticket
 from reports.terminal import full_view
 from tests.reports.html.page_text import of_class, text_lines, timeline_lines, tree_of
-from tests.support.incidents import DATA, copied, incident_of
+from tests.support.cluster_data import DATA, copied, incident_of
 
 RECORDED = DATA.with_name("views.txt")
 # The views of each case that show something that those of the others do not.

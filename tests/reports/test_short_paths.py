@@ -7,7 +7,7 @@ from reports.html.markup import path_printer
 from reports.html.page import render
 from reports.text.formatting import common_folder
 from tests.reports.incidents import VERSION
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 
 @pytest.mark.parametrize(

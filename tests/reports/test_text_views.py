@@ -5,8 +5,8 @@ from datetime import timedelta, timezone
 
 import pytest
 
+from ha_report.cluster.model.core import InputFile, NodeState, ResourceState
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.incident.model.core import InputFile, NodeState, ResourceState
 from reports.content.build_report import build_report
 from reports.findings.remedy_steps import remedy_and_verification_steps, remedy_steps
 from reports.markdown import ticket

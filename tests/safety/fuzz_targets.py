@@ -25,13 +25,13 @@ from collectors.archives.unpack import unpack
 from collectors.node import stream
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
+from ha_report.cluster.cluster_data import Window
+from ha_report.cluster.model.core import InputFile
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
 from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, compression_of, open_decompressed
 from ha_report.files.zstandard import zstd
-from ha_report.incident.incident import Window
-from ha_report.incident.model.core import InputFile
 from ha_report.knowledge.base import patterns
 from ha_report.reading import read_incident
 from parsers.configuration import cib_configuration, cib_snapshot

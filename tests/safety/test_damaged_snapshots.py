@@ -7,8 +7,8 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.incident.wording.phrases import MAX_LISTED_NAMES, listed
 from ha_report.reading import read_incident
+from ha_report.wording.phrases import MAX_LISTED_NAMES, listed
 
 CHANCE = random.Random(8)  # noqa: S311 - the same in every run
 NODES = [f"node{CHANCE.random()}" for _ in range(3000)]

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 
 from ha_report.diagnosis.engine import findings_of
 from reports.content.build_report import build_report
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 from tests.support.paths import ROOT
 
 OURS = tuple(f"{ROOT / name}/" for name in ("ha_report", "parsers", "reports"))

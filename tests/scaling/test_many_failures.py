@@ -8,16 +8,16 @@ from dataclasses import replace
 
 import pytest
 
+from ha_report.cluster.cluster_data import FileFacts
+from ha_report.cluster.config.lookups import multi_node_resources, parents_of
+from ha_report.cluster.model.configuration import Configuration
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.cluster_config.lookups import multi_node_resources, parents_of
-from ha_report.incident.incident import FileFacts
-from ha_report.incident.model.configuration import Configuration
 from reports.content.build_report import build_report
 from reports.exports import report_json
 from reports.html import page
 from reports.text.language import ENGLISH
 from tests.parsers.logs.generated_logs import generator
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 PRIMITIVE = (
     '<primitive id="r{0}" class="ocf" provider="heartbeat" type="{1}"><instance_attributes id="r{0}-ia">'

@@ -5,14 +5,14 @@ from dataclasses import replace
 import pytest
 
 from benchmarks import generate, growing
+from ha_report.cluster.model.core import OperationRecord, Source
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.merge_records import failed_operations
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.findings import equal_failures
-from ha_report.incident.model.core import OperationRecord, Source
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.operations.merge_records import failed_operations
-from tests.incident.operations.records import BASE, SYSLOG
+from tests.cluster.operations.records import BASE, SYSLOG
 from tests.scaling.line_counts import faster_than_linear, lines_run, work_on
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 BAN_AND_SHUTDOWN = (
     "00:00+00:00 red pacemaker-controld[950]:  notice: Result of start operation for web on red: error",

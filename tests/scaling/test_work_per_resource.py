@@ -6,7 +6,7 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
 from tests.scaling.line_counts import faster_than_linear, lines_run
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 HEAD = """Cluster Summary:
   * Current DC: red (version 2.1.5) - partition with quorum

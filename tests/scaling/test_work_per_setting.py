@@ -2,8 +2,8 @@
 
 import pytest
 
-from ha_report.diagnosis.investigation.probes.access import probe_access
-from tests.diagnosis.investigation.two_nodes import CONFIGURATION, failed_start, paths, result
+from ha_report.diagnosis.probes.access import probe_access
+from tests.diagnosis.causes.two_nodes import CONFIGURATION, failed_start, paths, result
 from tests.scaling.line_counts import faster_than_linear, work_on
 
 FILES = {

@@ -14,13 +14,13 @@ from unittest import mock
 import pytest
 
 from benchmarks.field.cases import INCLUDED, cases_in
+from ha_report.cluster.build import build
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
-from ha_report.incident.build import build
 from ha_report.times import named_zone
-from tests.incident.outputs_agree import full_report
 from tests.support import small_cases
-from tests.support.incidents import DATA, copied, incident_of
+from tests.support.cluster_data import DATA, copied, incident_of
+from tests.support.outputs_agree import full_report
 from tests.support.outside import LISTED, outside_cases, outside_files
 from tests.support.paths import SHARED
 

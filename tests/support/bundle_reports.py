@@ -1,9 +1,9 @@
 """The JSON report on a stored bundle."""
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.results.finding import Aspect
 from ha_report.knowledge.base import using_site
 from ha_report.reading import read_incident
+from ha_report.results.finding import Aspect
 from reports.content.build_report import build_report
 from reports.exports import report_json
 

@@ -12,7 +12,7 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
-from tests.support.incidents import DATA, SYMPTOMS, copied, diagnosed, diagnosed_copy, set_date
+from tests.support.cluster_data import DATA, SYMPTOMS, copied, diagnosed, diagnosed_copy, set_date
 
 CONCLUSIONS = DATA.with_name("conclusions.txt")
 PASTE_FILES = sorted(DATA.with_name("pastes").glob("*.txt"))

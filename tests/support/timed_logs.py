@@ -4,7 +4,7 @@ import gzip
 from datetime import datetime, timedelta, timezone
 
 from ha_report.times import microseconds
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 MIDNIGHT = datetime(2026, 11, 23, tzinfo=timezone.utc)
 CONTROLLER = "pacemaker-controld[90]:  notice:"

@@ -3,17 +3,17 @@
 from collections.abc import Iterator
 from math import ceil
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import corosync_node_list
+from ha_report.cluster.nodes.boots import has_booted_since
+from ha_report.cluster.nodes.remote_nodes import remote_nodes
+from ha_report.cluster.nodes.token_timeout import SECOND_MS, token_timeout, token_timeout_at
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, journal, start_cluster, system
-from ha_report.incident.cluster_config.lookups import corosync_node_list
-from ha_report.incident.facts.all_facts import facts_of
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind
-from ha_report.incident.history.remaining_effects import outside_cluster, rejoined_after_boot
-from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.boots import has_booted_since
-from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.nodes.token_timeout import SECOND_MS, token_timeout, token_timeout_at
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import is_node_up
+from ha_report.history.reboot_causes import BootEnd, ShutdownKind
+from ha_report.history.remaining_effects import outside_cluster, rejoined_after_boot
 from ha_report.translation import Phrase
 
 _MARGIN, _STEP_S = 1.5, 5  # the advised timeout is the pause times the margin, rounded up to the step

@@ -7,11 +7,11 @@ Sources: crm(8); pcs(8).
 
 from shlex import quote
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import clone_of, is_promotable
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version
-from ha_report.incident.cluster_config.lookups import clone_of, is_promotable
-from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
 
 _PCS_WITH_PROMOTED_ROLE = (0, 11)  # the pcs version that renamed the role "master" to "Promoted"

@@ -5,18 +5,18 @@ Sources: the DRBD User's Guide, "Manual split brain recovery"; ctx_by_name() in 
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice.command_type import Command
-from ha_report.diagnosis.advice.fixed_commands import storage
-from ha_report.incident.history.drbd_health import cluster_resource_of, is_numbered
-from ha_report.incident.history.last_state import promoted_nodes
-from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.drbd_status import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.nodes.drbd_status import (
     STANDALONE,
     DrbdStatus,
     are_all_copies_known,
     drbd_statuses,
     split_off_copy,
 )
+from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.fixed_commands import storage
+from ha_report.history.drbd_health import cluster_resource_of, is_numbered
+from ha_report.history.last_state import promoted_nodes
 from ha_report.translation import Phrase
 
 

@@ -7,17 +7,17 @@ import re
 from collections.abc import Iterator, Mapping
 from shlex import quote
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_of, parameters_of, properties_of
+from ha_report.cluster.nodes.fence_devices import fence_devices, host_map
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.nodes import set_property, watch
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_pacemaker_1_0, pacemaker_version
-from ha_report.incident.cluster_config.lookups import agent_of, parameters_of, properties_of
-from ha_report.incident.history.last_state import (
+from ha_report.history.last_state import (
     current_away_periods,
 )
-from ha_report.incident.history.model import Membership
-from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.fence_devices import fence_devices, host_map
+from ha_report.history.model import Membership
 from ha_report.translation import Phrase
 
 # Fence agent parameters that are also command-line options, with "-" for "_". Some also have a legacy name.

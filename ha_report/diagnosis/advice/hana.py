@@ -3,12 +3,12 @@
 import re
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import parameters_of
 from ha_report.diagnosis.advice import Command, cleanup, sap, start_cluster
-from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.incident import Incident
-from ha_report.incident.vendors.hana_replication import HanaDatabase, HanaSite
+from ha_report.history.last_state import is_node_up
 from ha_report.translation import Phrase
+from ha_report.vendors.hana_replication import HanaDatabase, HanaSite
 
 
 def registration_steps(

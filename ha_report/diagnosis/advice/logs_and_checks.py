@@ -7,6 +7,11 @@ systemd.time(7).
 from collections.abc import Iterator
 from shlex import quote
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.model.core import looks_like_fence_device
+from ha_report.cluster.time_tolerances import LOG_READ_AFTER, LOG_READ_BEFORE, WHOLE_RUN_LOGGED
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.tools_and_versions import (
     has_pacemaker,
@@ -16,15 +21,10 @@ from ha_report.diagnosis.advice.tools_and_versions import (
     is_pacemaker_1_0,
 )
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.system_log import system_lines
-from ha_report.incident.model.configuration import StackFacts
-from ha_report.incident.model.core import looks_like_fence_device
-from ha_report.incident.time_tolerances import LOG_READ_AFTER, LOG_READ_BEFORE, WHOLE_RUN_LOGGED
-from ha_report.incident.wording.phrases import format_time
+from ha_report.logs.lines.system_log import system_lines
 from ha_report.times import instant
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import format_time
 
 _KERNEL_LINE = lazy_compile(r" kernel: ")
 _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run

@@ -6,6 +6,11 @@ Sources: crm(8); pcs(8); Pacemaker Explained, "Cluster Options"; corosync's vote
 from collections.abc import Iterator
 from shlex import quote
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_type, configured_resources, known_nodes
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.nodes.membership_changes import name_if_known
+from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking, repairs
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell
@@ -18,15 +23,10 @@ from ha_report.diagnosis.advice.tools_and_versions import (
     package_version,
     shells,
 )
-from ha_report.incident.cluster_config.lookups import agent_type, configured_resources, known_nodes
-from ha_report.incident.history.last_state import resource_location
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import StackFacts
-from ha_report.incident.nodes.membership_changes import name_if_known
-from ha_report.incident.nodes.node_network import NodeNetwork, base_interface_name
-from ha_report.incident.wording.phrases import listed
+from ha_report.history.last_state import resource_location
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _CRM_VERBS = {"unstandby": "online", "unmaintenance": "ready"}
 _TWO_NODES = 2

@@ -6,13 +6,13 @@ Sources: crm(8); pcs(8).
 from collections.abc import Iterator
 from shlex import quote
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import resource_of
+from ha_report.cluster.model.configuration import ConfiguredOperation
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, format_options, pcs_command_prefix
 from ha_report.diagnosis.advice.tools_and_versions import package_version, shells
-from ha_report.incident.cluster_config.lookups import resource_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import ConfiguredOperation
 from ha_report.translation import Phrase
 
 _CRMSH_WITH_SET_OPERATION = (4, 2, 1)  # the first crmsh version whose "configure set" supports operations

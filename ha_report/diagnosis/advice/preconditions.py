@@ -5,11 +5,11 @@ A symptom explains a failure that may be long past, but its commands must fit th
 
 from collections.abc import Callable, Mapping
 
-from ha_report.incident.cluster_config.lookups import machine_facts
-from ha_report.incident.history.drbd_health import cluster_resource_of
-from ha_report.incident.history.last_state import resource_location
-from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.drbd_status import drbd_connections
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import machine_facts
+from ha_report.cluster.nodes.drbd_status import drbd_connections
+from ha_report.history.drbd_health import cluster_resource_of
+from ha_report.history.last_state import resource_location
 
 _Names = Mapping[str, str]
 

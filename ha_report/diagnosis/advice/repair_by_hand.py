@@ -10,20 +10,20 @@ from collections.abc import Iterator
 from shlex import quote
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import clone_of, parameters_of, states_of
+from ha_report.cluster.event_lookups import END_OF_TIME, between, results_of
+from ha_report.cluster.model.core import PROMOTED, OcfRc
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
-from ha_report.incident.cluster_config.lookups import clone_of, parameters_of, states_of
-from ha_report.incident.event_lookups import END_OF_TIME, between, results_of
-from ha_report.incident.history.drbd_health import is_last_copy
-from ha_report.incident.history.last_state import last_promoted_node, promoted_nodes, resource_location
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import PROMOTED, OcfRc
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.wording.phrases import listed
+from ha_report.history.drbd_health import is_last_copy
+from ha_report.history.last_state import last_promoted_node, promoted_nodes, resource_location
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _POSTGRESQL = ("pgsql", "pgsqlms")
 

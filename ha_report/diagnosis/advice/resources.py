@@ -5,13 +5,13 @@ Sources: tools/crm_resource.c of Pacemaker 1.0 to 3.0; crm(8); pcs(8); Pacemaker
 
 from shlex import quote
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import configurations, parameters_of, parents_of, resource_of, states_of
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, format_options, pcs_command_prefix
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import configurations, parameters_of, parents_of, resource_of, states_of
-from ha_report.incident.incident import Incident
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 

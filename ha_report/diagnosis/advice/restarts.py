@@ -10,18 +10,18 @@ from collections.abc import Iterator
 from itertools import islice, pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parents_of, resource_of
-from ha_report.incident.incident import per_incident
-from ha_report.incident.model.core import base_name, looks_like_fence_device
-from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS
-from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.wording.phrases import listed
+from ha_report.cluster.cluster_data import per_incident
+from ha_report.cluster.config.lookups import agent_of, agent_type, parents_of, resource_of
+from ha_report.cluster.model.core import base_name, looks_like_fence_device
+from ha_report.cluster.nodes.fence_devices import STORAGE_AGENTS
+from ha_report.cluster.nodes.fencing import fencings
 from ha_report.placement.cib_at_time import StateFile, evaluate_cib, latest_evaluation
 from ha_report.placement.model import ResourceKind
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 if TYPE_CHECKING:
-    from ha_report.incident.incident import Incident
+    from ha_report.cluster.cluster_data import Incident
     from ha_report.placement.cluster_model import ClusterModel
 
 _MAX_NAMED = 8

@@ -5,10 +5,10 @@ Sources: pcs/cli/routing/stonith.py and check_is_not_stonith() of pcs 0.9 to 0.1
 
 from shlex import quote
 
+from ha_report.cluster.cluster_data import Incident
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
-from ha_report.incident.incident import Incident
 from ha_report.knowledge.model import Effect
 
 _PCS_WITH_STONITH_META = (

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable, Iterator, Mapping
 
+from ha_report.cluster.cluster_data import Incident
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.command_type import Command, concrete_values, fill_template, is_command
 from ha_report.diagnosis.advice.preconditions import PRECONDITIONS
-from ha_report.incident.incident import Incident
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import Advice, CommandStep, Shell, Step
 from ha_report.translation import Phrase

@@ -3,11 +3,11 @@
 import re
 from typing import Literal
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import configurations
+from ha_report.cluster.model.configuration import VersionFacts
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import configurations
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import VersionFacts
-from ha_report.incident.nodes.node_system import system_of
 
 Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.

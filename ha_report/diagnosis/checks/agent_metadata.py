@@ -1,9 +1,9 @@
 """Looks up the meta-data of agents, and the timeouts that they advise."""
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.model.configuration import ConfiguredOperation, ConfiguredResource
+from ha_report.cluster.model.node_system import Agent
 from ha_report.diagnosis.checks.cluster import full_nodes, system_facts_by_name
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import ConfiguredOperation, ConfiguredResource
-from ha_report.incident.model.node_system import Agent
 from ha_report.knowledge.checks import check_texts
 
 _SHORT_MS = 20_000  # Pacemaker's own default; most agents of resource-agents advise as much or more

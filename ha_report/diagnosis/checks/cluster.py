@@ -4,10 +4,9 @@ from collections import defaultdict
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from ha_report.diagnosis.advice.tools_and_versions import package_version
-from ha_report.diagnosis.checks.verdicts import NO_CIB, UnmetCondition
-from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
-from ha_report.incident.cluster_config.lookups import (
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
+from ha_report.cluster.config.lookups import (
     CLONES,
     agent_type,
     configurations,
@@ -16,17 +15,18 @@ from ha_report.incident.cluster_config.lookups import (
     parents_of,
     stack_facts,
 )
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import Configuration, ConfiguredResource, StackFacts
-from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.model.node_system import Setting
-from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.wording.phrases import listed
+from ha_report.cluster.model.configuration import Configuration, ConfiguredResource, StackFacts
+from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.model.node_system import Setting
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.diagnosis.advice.tools_and_versions import package_version
+from ha_report.diagnosis.checks.verdicts import NO_CIB, UnmetCondition
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, milliseconds, score_sum, whole_number
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.placement.model import Resource, ResourceKind, Role, with_ancestors
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 TWO_NODES = 2
 REMOTE_AGENT = "ocf:pacemaker:remote"

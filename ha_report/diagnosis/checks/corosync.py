@@ -4,6 +4,11 @@ from collections import defaultdict
 from collections.abc import Mapping
 from typing import Any
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import corosync_node_list, properties_of, property_source
+from ha_report.cluster.model.node_system import Setting
+from ha_report.cluster.nodes.fence_devices import fencing_is_off
+from ha_report.cluster.nodes.link_status import link_statuses
 from ha_report.diagnosis.advice import (
     COROSYNC_FILES,
     QUORUM,
@@ -40,12 +45,7 @@ from ha_report.diagnosis.checks.verdicts import (
     failing_if,
 )
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import corosync_node_list, properties_of, property_source
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.node_system import Setting
-from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.nodes.link_status import link_statuses
+from ha_report.history.last_state import is_node_up
 from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
 

@@ -3,6 +3,11 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, is_for_promoted_role
+from ha_report.cluster.config.lookups import primitives_in, properties_of, property_source, states_of
+from ha_report.cluster.model.configuration import Constraint
+from ha_report.cluster.model.core import Source
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
     cleanup,
@@ -25,19 +30,14 @@ from ha_report.diagnosis.checks.cluster import (
     services,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, check, failing_if
-from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, is_for_promoted_role
-from ha_report.incident.cluster_config.lookups import primitives_in, properties_of, property_source, states_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.model.configuration import Constraint
-from ha_report.incident.model.core import Source
-from ha_report.incident.wording.phrases import listed
+from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.assignment.assign import reaches_threshold
 from ha_report.placement.assignment.capacity import placement_strategy
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.values import boolean, is_true, line_of
 from ha_report.placement.cib_at_time import LatestCib, latest_cib
 from ha_report.placement.model import Resource, ResourceKind
+from ha_report.wording.phrases import listed
 
 
 @check("leftover-constraints", needs_configuration)

@@ -2,6 +2,13 @@
 
 import re
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import (
+    is_promotable,
+    properties_of,
+    property_source,
+)
+from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.diagnosis.advice import set_meta, set_property
 from ha_report.diagnosis.checks import fencing
 from ha_report.diagnosis.checks.cluster import (
@@ -24,14 +31,7 @@ from ha_report.diagnosis.checks.verdicts import (
     Violation,
     check,
 )
-from ha_report.incident.cluster_config.lookups import (
-    is_promotable,
-    properties_of,
-    property_source,
-)
-from ha_report.incident.history.last_state import promoted_nodes, resource_location
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.history.last_state import promoted_nodes, resource_location
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import milliseconds, score_of
 

@@ -1,5 +1,26 @@
 """Checks of fencing."""
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import (
+    agent_type,
+    fencing_option,
+    is_disabled,
+    properties_of,
+    property_source,
+    states_of,
+)
+from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.nodes.fence_devices import (
+    BMC_AGENTS,
+    STORAGE_AGENTS,
+    failed_devices,
+    fence_devices,
+    fences_by_watchdog,
+    fencing_is_off,
+    host_map,
+    listed_hosts,
+)
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     constraints_of,
@@ -37,30 +58,9 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
-from ha_report.incident.cluster_config.lookups import (
-    agent_type,
-    fencing_option,
-    is_disabled,
-    properties_of,
-    property_source,
-    states_of,
-)
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import ConfiguredResource
-from ha_report.incident.model.core import base_name
-from ha_report.incident.nodes.fence_devices import (
-    BMC_AGENTS,
-    STORAGE_AGENTS,
-    failed_devices,
-    fence_devices,
-    fences_by_watchdog,
-    fencing_is_off,
-    host_map,
-    listed_hosts,
-)
-from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
 from ha_report.placement.cib_at_time import latest_cib
+from ha_report.wording.phrases import listed
 
 HOST_LISTS = ("pcmk_host_list", "pcmk_host_map")
 _DEFAULT_FENCING_MS = 60_000

@@ -1,5 +1,10 @@
 """Checks of SAP HANA with system replication: its hook, takeover settings, timeouts, clones and address."""
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.constraint_graph import constraints_on, is_linked, outermost_resource
+from ha_report.cluster.config.lookups import is_promotable, primitives_in, resource_of
+from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.diagnosis.advice import (
     constraints_of,
     sap,
@@ -32,11 +37,6 @@ from ha_report.diagnosis.checks.sap_lookups import (
     sap_instances,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Verdicts, Violation, check
-from ha_report.incident.cluster_config.constraint_graph import constraints_on, is_linked, outermost_resource
-from ha_report.incident.cluster_config.lookups import is_promotable, primitives_in, resource_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import ConfiguredResource
-from ha_report.incident.nodes.node_system import system_of
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import INFINITY, boolean, score_of
 from ha_report.placement.model import Role

@@ -4,6 +4,14 @@ from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_type, corosync_node_list, machine_facts
+from ha_report.cluster.model.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
+from ha_report.cluster.model.node_system import HostEntry, UnitFile
+from ha_report.cluster.nodes.feature_release import feature_release
+from ha_report.cluster.nodes.node_lookups import unit_of
+from ha_report.cluster.nodes.node_network import ip_of
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.checks.cluster import (
     clone_of,
@@ -15,17 +23,9 @@ from ha_report.diagnosis.checks.cluster import (
     system_facts_by_name,
 )
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdict, Verdicts, Violation, check
-from ha_report.incident.cluster_config.lookups import agent_type, corosync_node_list, machine_facts
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
-from ha_report.incident.model.node_system import HostEntry, UnitFile
-from ha_report.incident.nodes.feature_release import feature_release
-from ha_report.incident.nodes.node_lookups import unit_of
-from ha_report.incident.nodes.node_network import ip_of
-from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.results.check_result import CheckLevel
-from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.checks import check_texts
+from ha_report.results.check_result import CheckLevel
+from ha_report.wording.phrases import listed
 
 _FULL_PERCENT = 90
 _STACK_PACKAGES = (

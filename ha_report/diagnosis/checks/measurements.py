@@ -9,15 +9,15 @@ from collections.abc import Iterable, Iterator
 from importlib.util import find_spec
 from typing import TYPE_CHECKING, NamedTuple
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import stack_facts
+from ha_report.cluster.event_lookups import between, distinct_events, events_of
+from ha_report.cluster.model.core import Event, Source, base_name
+from ha_report.cluster.nodes.signs_of_life import pause_ms
 from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
 from ha_report.diagnosis.checks.cluster import devices, format_seconds, primitives, timeout_ms, token_ms
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, UnmetCondition, Verdicts, Violation, Words, check
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import stack_facts
-from ha_report.incident.event_lookups import between, distinct_events, events_of
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import Event, Source, base_name
-from ha_report.incident.nodes.signs_of_life import pause_ms
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cib_at_time import latest_cib

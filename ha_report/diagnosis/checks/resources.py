@@ -2,6 +2,20 @@
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraint_edges, is_linked
+from ha_report.cluster.config.lookups import (
+    CLONES,
+    agent_of,
+    agent_type,
+    is_promotable,
+    parents_of,
+    primitives_in,
+    properties_of,
+    resource_of,
+)
+from ha_report.cluster.model.configuration import ConfiguredOperation, ConfiguredResource, Constraint
+from ha_report.cluster.model.core import PROMOTED
 from ha_report.diagnosis.advice import (
     add_colocation,
     add_monitor,
@@ -29,25 +43,11 @@ from ha_report.diagnosis.checks.cluster import (
     timeout_ms,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, Words, check
-from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraint_edges, is_linked
-from ha_report.incident.cluster_config.lookups import (
-    CLONES,
-    agent_of,
-    agent_type,
-    is_promotable,
-    parents_of,
-    primitives_in,
-    properties_of,
-    resource_of,
-)
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import ConfiguredOperation, ConfiguredResource, Constraint
-from ha_report.incident.model.core import PROMOTED
-from ha_report.incident.results.check_result import CheckLevel
-from ha_report.incident.wording.phrases import alternatives, listed
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, score_of, total_score
+from ha_report.results.check_result import CheckLevel
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import alternatives, listed
 
 # ocf_suse_SAPStartSrv(7) forbids a monitor, as its failure would restart the SAP instance.
 _NEVER_MONITORED = ("pingd", "SysInfo", "ClusterMon", "MailTo", "SAPStartSrv")

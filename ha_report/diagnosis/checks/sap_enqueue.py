@@ -2,6 +2,9 @@
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.constraint_graph import constraints_on, name_and_parent_names, outermost_resource
+from ha_report.cluster.model.configuration import ConfiguredResource, Constraint
 from ha_report.diagnosis.advice import constraints_of, set_meta, set_parameter, show_resource
 from ha_report.diagnosis.checks.cluster import (
     TWO_NODES,
@@ -28,12 +31,9 @@ from ha_report.diagnosis.checks.sap_lookups import (
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, Verdict, Verdicts, Violation, check
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.constraint_graph import constraints_on, name_and_parent_names, outermost_resource
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import ConfiguredResource, Constraint
-from ha_report.incident.results.check_result import CheckLevel
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import INFINITY, milliseconds, score_of
+from ha_report.results.check_result import CheckLevel
 
 _STOPS = lazy_compile(r":stop\b|\bthen stop ")
 _ONE_WAY = lazy_compile(r"(?i)symmetrical=(?:false|no|off|0)|non-symmetrical")

@@ -2,6 +2,13 @@
 
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraints, outermost_resource
+from ha_report.cluster.config.service_names import HANA_AGENTS
+from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.model.node_system import SapFile
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.diagnosis.checks.cluster import (
     allowed_nodes,
     full_nodes,
@@ -11,16 +18,9 @@ from ha_report.diagnosis.checks.cluster import (
 )
 from ha_report.diagnosis.checks.verdicts import MissingInput
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraints, outermost_resource
-from ha_report.incident.cluster_config.service_names import HANA_AGENTS
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import ConfiguredResource
-from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.model.node_system import SapFile
-from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.vendors.hana_replication import is_true
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.placement.model import Role
+from ha_report.vendors.hana_replication import is_true
 
 NO_SETTINGS = MissingInput("sap_settings.txt")
 CENTRAL_SERVICES, REPLICATOR, DATABASE = ("ASCS", "SCS"), "ERS", "HDB"

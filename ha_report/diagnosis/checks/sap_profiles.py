@@ -1,5 +1,7 @@
 """Checks of SAP's own settings: starts at boot, restarts of the enqueue server, the connector and the message server's port."""
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.node_system import SapFile, Setting
 from ha_report.diagnosis.advice import repairs, sap, system
 from ha_report.diagnosis.checks.cluster import needs_configuration, system_facts_by_name
 from ha_report.diagnosis.checks.sap_lookups import (
@@ -14,9 +16,7 @@ from ha_report.diagnosis.checks.sap_lookups import (
     sap_instances,
 )
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdicts, Violation, check
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.node_system import SapFile, Setting
-from ha_report.incident.wording.phrases import listed
+from ha_report.wording.phrases import listed
 
 _CLUSTER_GROUP = "haclient"
 

@@ -3,6 +3,16 @@
 import re
 from collections import defaultdict
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import (
+    agent_type,
+    fencing_option,
+    machine_facts,
+    properties_of,
+    property_source,
+)
+from ha_report.cluster.model.configuration import ConfiguredResource, SbdHeader, SbdSetting, SbdSlot
+from ha_report.cluster.nodes.fence_devices import fences_by_watchdog, fencing_is_off
 from ha_report.diagnosis.advice import QUORUM, cluster_daemons, fence_devices, set_parameter, set_property
 from ha_report.diagnosis.checks.cluster import (
     TWO_NODES,
@@ -33,18 +43,8 @@ from ha_report.diagnosis.checks.verdicts import (
     failing_if,
 )
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import (
-    agent_type,
-    fencing_option,
-    machine_facts,
-    properties_of,
-    property_source,
-)
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import ConfiguredResource, SbdHeader, SbdSetting, SbdSlot
-from ha_report.incident.nodes.fence_devices import fences_by_watchdog, fencing_is_off
-from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.values import boolean, is_true, milliseconds, whole_number
+from ha_report.wording.phrases import listed
 
 _NO_SETTINGS, _NO_HEADER = MissingInput("sbd.env"), MissingInput("sbd.txt")
 _DISK = lazy_compile(r"[^\s,;]+")

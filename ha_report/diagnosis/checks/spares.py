@@ -4,6 +4,24 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import pairwise
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.constraint_graph import is_linked
+from ha_report.cluster.config.ip_addresses import address_resources, interfaces_in_segment, needs_route
+from ha_report.cluster.config.lookups import agent_type
+from ha_report.cluster.model.configuration import ListeningPort
+from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.nodes.access_results import are_needs_tested
+from ha_report.cluster.nodes.node_lookups import account_of, agent_on, host_entry, unit_of
+from ha_report.cluster.nodes.node_network import last_networks, network_at
+from ha_report.cluster.nodes.node_paths import cluster_mounts, has_fixed_content, is_below, status_of
+from ha_report.cluster.nodes.service_needs import (
+    certificates_of,
+    has_same_settings,
+    needs_of,
+    ports_of,
+    possible_hosts,
+)
+from ha_report.cluster.time_tolerances import EXPIRES_SOON
 from ha_report.diagnosis.advice import add_order, cluster_daemons, networking, reprobe_command, system
 from ha_report.diagnosis.checks.cluster import (
     CheckedService,
@@ -23,29 +41,11 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
-from ha_report.diagnosis.investigation.probes import inquiry
-from ha_report.diagnosis.investigation.probes.can_start import start_faults, start_proof
-from ha_report.incident.cluster_config.constraint_graph import is_linked
-from ha_report.incident.cluster_config.ip_addresses import address_resources, interfaces_in_segment, needs_route
-from ha_report.incident.cluster_config.lookups import agent_type
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import ListeningPort
-from ha_report.incident.model.core import OcfRc
-from ha_report.incident.nodes.access_results import are_needs_tested
-from ha_report.incident.nodes.node_lookups import account_of, agent_on, host_entry, unit_of
-from ha_report.incident.nodes.node_network import last_networks, network_at
-from ha_report.incident.nodes.node_paths import cluster_mounts, has_fixed_content, is_below, status_of
-from ha_report.incident.nodes.service_needs import (
-    certificates_of,
-    has_same_settings,
-    needs_of,
-    ports_of,
-    possible_hosts,
-)
-from ha_report.incident.results.check_result import CheckLevel
-from ha_report.incident.time_tolerances import EXPIRES_SOON
-from ha_report.incident.wording.phrases import format_date_time, listed
+from ha_report.diagnosis.probes import inquiry
+from ha_report.diagnosis.probes.can_start import start_faults, start_proof
 from ha_report.placement.cib_at_time import latest_cib
+from ha_report.results.check_result import CheckLevel
+from ha_report.wording.phrases import format_date_time, listed
 
 _ACCOUNT_PARAMETERS = ("user", "pgdba")
 

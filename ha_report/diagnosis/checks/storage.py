@@ -2,6 +2,18 @@
 
 import re
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
+from ha_report.cluster.config.lookups import machine_facts, properties_of, property_source
+from ha_report.cluster.model.configuration import ConfiguredResource, DrbdConnection
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import Setting
+from ha_report.cluster.nodes.drbd_status import (
+    drbd_connections,
+    drbd_statuses,
+    is_connected,
+)
+from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.diagnosis.advice import (
     add_colocation,
     add_order,
@@ -32,20 +44,8 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
-from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost_resource
-from ha_report.incident.cluster_config.lookups import machine_facts, properties_of, property_source
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.model.configuration import ConfiguredResource, DrbdConnection
-from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import Setting
-from ha_report.incident.nodes.drbd_status import (
-    drbd_connections,
-    drbd_statuses,
-    is_connected,
-)
-from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.knowledge.checks import check_texts
+from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.cib.values import is_true, line_of, whole_number
 from ha_report.placement.cib_at_time import latest_cib
 

@@ -3,9 +3,9 @@
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, NamedTuple
 
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Source
-from ha_report.incident.results.check_result import CheckLevel
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import Source
+from ha_report.results.check_result import CheckLevel
 
 Words = dict[str, Any]
 

@@ -1,15 +1,15 @@
 """Determines which claims explain the resources that are down at the end of the files."""
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.model.core import base_name
 from ha_report.diagnosis.claim_subjects import affected_resources
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended_outages
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
-from ha_report.incident.facts.all_facts import facts_of_resource
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.downtime import is_superseded
-from ha_report.incident.history.remaining_effects import starts_under_way
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import base_name
-from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.model import FactKind
+from ha_report.history.downtime import is_superseded
+from ha_report.history.remaining_effects import starts_under_way
+from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.times import microseconds
 
 _NEEDS_FENCING = ("node-lost", "node-lost-for-good", "waits-for-fencing")

@@ -12,28 +12,28 @@ from fnmatch import fnmatchcase
 from math import inf
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.nodes.node_paths import path_ancestors
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.time_tolerances import CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
+from ha_report.diagnosis.causes.cause import CauseKind
 from ha_report.diagnosis.claim_subjects import (
     affected_nodes,
     affected_resources,
     failures_of_each,
     involves_node_loss,
 )
-from ha_report.diagnosis.investigation.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.all_facts import fact_with_id
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.named_things import Message
-from ha_report.incident.model.core import base_name
-from ha_report.incident.nodes.node_paths import path_ancestors
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Basis, Depth, Finding, Topic
-from ha_report.incident.time_tolerances import CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.history.last_state import is_node_up
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import finding_rank
+from ha_report.logs.lines.named_things import Message
+from ha_report.results.finding import Basis, Depth, Finding, Topic
 from ha_report.times import microseconds
 
 Claims = Mapping[int, Finding]

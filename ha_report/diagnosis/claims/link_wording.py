@@ -4,33 +4,33 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import islice
 from operator import itemgetter
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import configurations, known_nodes, parents_of
+from ha_report.cluster.config.typos import similar_names
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.nodes.fencing import fencings
+from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.diagnosis.advice import for_this_cluster
+from ha_report.diagnosis.causes.deciding_line import leads_of
+from ha_report.diagnosis.causes.network_cards import pasted_card_fault
 from ha_report.diagnosis.claims.graph import Edge, Relation, inherit_depth
 from ha_report.diagnosis.findings.from_cause import also_relevant
 from ha_report.diagnosis.findings.last_changes import with_changes
 from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
-from ha_report.diagnosis.investigation.deciding_line import leads_of
-from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
 from ha_report.diagnosis.rule_definition import Rule, with_shown_confidence
+from ha_report.facts.all_facts import fact_with_id, facts_of
+from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import configurations, known_nodes, parents_of
-from ha_report.incident.cluster_config.typos import similar_names
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.all_facts import fact_with_id, facts_of
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import has_node_list, is_down_now
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.message_clarity import Clarity
-from ha_report.incident.lines.message_form import is_mentioned
-from ha_report.incident.model.core import base_name
-from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
-from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.incident.troubles.model import NO_RESOURCE, Trouble, TroubleKind
-from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import describe_start
+from ha_report.history.last_state import has_node_list, is_down_now
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
+from ha_report.logs.lines.message_clarity import Clarity
+from ha_report.logs.lines.message_form import is_mentioned
+from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.translation import Phrase
+from ha_report.troubles.model import NO_RESOURCE, Trouble, TroubleKind
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import describe_start
 
 _NETWORK_TOPICS = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
 _ERROR_WORDS = lazy_compile(

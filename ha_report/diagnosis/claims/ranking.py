@@ -6,30 +6,30 @@ from datetime import datetime, timedelta
 from enum import IntEnum
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.event_lookups import END_OF_TIME, cluster_events
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
+from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
+from ha_report.cluster.operations.old_records import may_all_be_recovered
+from ha_report.cluster.time_tolerances import OLD_FINDING
 from ha_report.diagnosis.claim_subjects import affected_resources, failures_of_each, involves_node_loss
 from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.disruptions.all_disruptions import disruptions_of
-from ha_report.disruptions.their_findings import disruptions_about
-from ha_report.incident.cluster_config.lookups import multi_node_resources
-from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
-from ha_report.incident.facts.all_facts import fact_with_id
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.downtime import is_superseded
-from ha_report.incident.history.last_state import is_down_now, is_node_up, resource_location
-from ha_report.incident.history.later_recovery import cluster_recovered_after_finding
-from ha_report.incident.history.remaining_effects import is_cleaned_up, starts_under_way
-from ha_report.incident.history.service_state import down_resources
-from ha_report.incident.history.waiting_resources import waiting_for
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import base_name
-from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
-from ha_report.incident.operations.folded_failures import failures, failures_of_resource
-from ha_report.incident.operations.old_records import may_all_be_recovered
-from ha_report.incident.results.finding import Depth, Finding, Topic
-from ha_report.incident.story.outdated import is_outdated
-from ha_report.incident.time_tolerances import OLD_FINDING
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import FactKind
+from ha_report.history.downtime import is_superseded
+from ha_report.history.last_state import is_down_now, is_node_up, resource_location
+from ha_report.history.later_recovery import cluster_recovered_after_finding
+from ha_report.history.remaining_effects import is_cleaned_up, starts_under_way
+from ha_report.history.service_state import down_resources
+from ha_report.history.waiting_resources import waiting_for
+from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.story.outdated import is_outdated
+from ha_report.incidents.their_findings import disruptions_about
 from ha_report.knowledge.confidence import finding_rank
+from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.times import microseconds
 
 SEVERITIES = ("error", "warning", "notice")

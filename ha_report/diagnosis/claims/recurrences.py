@@ -3,23 +3,23 @@
 from collections import defaultdict
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 
+from ha_report.cluster.cluster_data import ALL_TIMES, Incident
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.operations.repeats import are_apart
 from ha_report.diagnosis.advice import CLEAN_UP, is_command
+from ha_report.diagnosis.causes.cause import CauseKind
 from ha_report.diagnosis.claim_subjects import failures_of_each
 from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
 from ha_report.diagnosis.findings.equal_failures import cause_key
 from ha_report.diagnosis.findings.from_failures import cleanup_commands
-from ha_report.diagnosis.investigation.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.disruptions.their_findings import is_asked_for
-from ha_report.incident.facts.all_facts import fact_with_id
-from ha_report.incident.incident import ALL_TIMES, Incident
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.repeats import are_apart
-from ha_report.incident.results.finding import Aspect, Finding, Part, Topic
-from ha_report.incident.wording.phrases import listed
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.incidents.their_findings import is_asked_for
+from ha_report.results.finding import Aspect, Finding, Part, Topic
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 MergedClaim = tuple[Finding, list[Edge]]  # the merged claim, and an edge to each claim that it replaces
 

@@ -1,20 +1,20 @@
 """Marks claims as ended or harmless, based on the state at the end of the files."""
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import stack_facts
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
+from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.diagnosis.advice.resources import CLEAN_UP, CLEAN_UP_ONLY
-from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
+from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.origins import remote_node_of
-from ha_report.incident.cluster_config.lookups import stack_facts
-from ha_report.incident.facts.all_facts import fact_with_id, facts_of, facts_of_resource
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.history.later_recovery import cluster_recovered_after_finding
-from ha_report.incident.history.run_intervals import next_start
-from ha_report.incident.history.time_bounds import is_same_or_later
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import base_name
-from ha_report.incident.operations.folded_failures import failures, failures_of_resource
-from ha_report.incident.results.finding import Aspect, Depth, Finding, Topic
-from ha_report.incident.time_tolerances import SETTLED
+from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.later_recovery import cluster_recovered_after_finding
+from ha_report.history.run_intervals import next_start
+from ha_report.history.time_bounds import is_same_or_later
 from ha_report.placement.intended_stops import present_state
+from ha_report.results.finding import Aspect, Depth, Finding, Topic
 from ha_report.translation import Phrase
 
 

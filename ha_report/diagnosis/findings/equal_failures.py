@@ -2,16 +2,16 @@
 
 from collections.abc import Callable, Hashable, Iterable
 
-from ha_report.diagnosis.investigation.cause import CauseKind
-from ha_report.incident.event_lookups import SYSTEM_PROGRAMS, between, time_or_end
-from ha_report.incident.grouping import grouped
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.message_form import without_varying_numbers
-from ha_report.incident.model.core import Event
-from ha_report.incident.operations.failed_and_healthy_periods import period_of
-from ha_report.incident.operations.folded_failures import agent_message, failures, lines_of_agent
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Finding
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS, between, time_or_end
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.operations.failed_and_healthy_periods import period_of
+from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent
+from ha_report.cluster.operations.model import Failure
+from ha_report.diagnosis.causes.cause import CauseKind
+from ha_report.logs.lines.message_form import without_varying_numbers
+from ha_report.results.finding import Finding
 
 MAX_SHORT_SERIES = 5  # shorter series are investigated in full, since one message can have several causes
 

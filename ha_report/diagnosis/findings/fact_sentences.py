@@ -2,14 +2,14 @@
 
 from collections.abc import Iterable, Sequence
 
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.model import Fact
-from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.fence_devices import resources_awaiting_fencing
-from ha_report.incident.results.finding import Aspect, Part
-from ha_report.incident.wording.phrases import abbreviated_list
-from ha_report.incident.wording.statements import describe_end, describe_start, describe_state
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.nodes.fence_devices import resources_awaiting_fencing
+from ha_report.facts.model import Fact
+from ha_report.results.finding import Aspect, Part
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import abbreviated_list
+from ha_report.wording.statements import describe_end, describe_start, describe_state
 
 _MAX_TITLE_LENGTH_WITH_TIME = (
     120  # characters; a headline has at most 140, and the engine may add that the trouble is over

@@ -3,27 +3,27 @@
 from collections.abc import Iterator, Sequence
 from pathlib import PurePosixPath
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.diagnosis.advice import watch
+from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.causes.decide import decide
+from ha_report.diagnosis.causes.service_endings import was_ended_from_outside
+from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.findings.remedy import FindingFrame, remedy_for, service_config_files
 from ha_report.diagnosis.findings.title import quotation_clause, title_of_trouble
-from ha_report.diagnosis.investigation.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
-from ha_report.diagnosis.investigation.decide import decide
-from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
-from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule_definition import basis_of
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.citations import cite
-from ha_report.incident.lines.message_clarity import Clarity
-from ha_report.incident.lines.message_form import is_mentioned, without_varying_numbers
-from ha_report.incident.model.core import Evidence, Source
-from ha_report.incident.nodes.unit_setup import unit_name
-from ha_report.incident.results.finding import Aspect, Basis, Depth, Finding, Part, Tested
-from ha_report.incident.troubles.from_failures import UNKNOWN_FENCE_AGENT
-from ha_report.incident.troubles.model import Trouble, TroubleKind
-from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN, POSSIBLE, shown_confidence
+from ha_report.logs.lines.citations import cite
+from ha_report.logs.lines.message_clarity import Clarity
+from ha_report.logs.lines.message_form import is_mentioned, without_varying_numbers
+from ha_report.results.finding import Aspect, Basis, Depth, Finding, Part, Tested
 from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import UNKNOWN_FENCE_AGENT
+from ha_report.troubles.model import Trouble, TroubleKind
+from ha_report.wording.phrases import listed
 
 _MAX_OTHER_FAULTS = 3  # sentences
 _MAX_NODES = 3  # nodes whose lines are quoted

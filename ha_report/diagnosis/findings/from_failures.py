@@ -5,10 +5,21 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from functools import partial
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.operations.failure_wording import NO_RESULT, failure_title, on_nodes_phrase
+from ha_report.cluster.operations.folded_failures import failures, lines_of_agent, result_lines
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.operations.repeats import are_apart
 from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin_after_fencing
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
+from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision
+from ha_report.diagnosis.causes.decide import decide, precedence_of
+from ha_report.diagnosis.causes.trigger import trigger_of, trigger_parts, with_trigger_step
 from ha_report.diagnosis.findings.equal_failures import cause_key, series_ends_by_failure
 from ha_report.diagnosis.findings.from_cause import completed, rule_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
@@ -16,30 +27,19 @@ from ha_report.diagnosis.findings.title import title_of_failures, title_of_state
 from ha_report.diagnosis.impact.from_facts import with_explained_facts
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
 from ha_report.diagnosis.impact.untested_repairs import untested_repair_step
-from ha_report.diagnosis.investigation.cause import Cause, CauseKind, Decision
-from ha_report.diagnosis.investigation.decide import decide, precedence_of
-from ha_report.diagnosis.investigation.trigger import trigger_of, trigger_parts, with_trigger_step
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.history.disabled_periods import REMOVED
-from ha_report.incident.history.downtime import is_superseded
-from ha_report.incident.history.last_state import resource_location
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.message_form import is_mentioned
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.nodes.unit_setup import unit_name
-from ha_report.incident.operations.failure_wording import NO_RESULT, failure_title, on_nodes_phrase
-from ha_report.incident.operations.folded_failures import failures, lines_of_agent, result_lines
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.repeats import are_apart
-from ha_report.incident.results.finding import Aspect, Finding, Part, Tested
-from ha_report.incident.troubles import from_failures
-from ha_report.incident.wording.phrases import format_date_time, listed
+from ha_report.facts.of_failures import failed_facts
+from ha_report.history.disabled_periods import REMOVED
+from ha_report.history.downtime import is_superseded
+from ha_report.history.last_state import resource_location
+from ha_report.history.periods import history_of
+from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, rank_of
+from ha_report.logs.lines.message_form import is_mentioned
+from ha_report.results.finding import Aspect, Finding, Part, Tested
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
+from ha_report.wording.phrases import format_date_time, listed
 
 _MAX_EVIDENCE_LINES = 12
 _AGENT_LINES = 3  # quoted for each failure

@@ -2,25 +2,28 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.nodes.node_network import last_networks
+from ha_report.cluster.operations.failure_wording import failure_title
+from ha_report.cluster.operations.folded_failures import failures_at
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import sap, watch_attributes
 from ha_report.diagnosis.advice.hana import registration_steps, steps_without_primary
+from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.from_failures import finding_from
 from ha_report.diagnosis.findings.state_clauses import unpromoted_clause
-from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
-from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.all_facts import facts_of_resource
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import is_node_up, last_promoted_node
-from ha_report.incident.history.remaining_effects import is_cleaned_up
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.nodes.node_network import last_networks
-from ha_report.incident.operations.failure_wording import failure_title
-from ha_report.incident.operations.folded_failures import failures_at
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.vendors.hana_replication import (
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import is_node_up, last_promoted_node
+from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.results.finding import Aspect, Claim, Finding, Part
+from ha_report.times import utc
+from ha_report.translation import Phrase
+from ha_report.vendors.hana_replication import (
     PRIMARY,
     SECONDARY,
     STANDALONE,
@@ -34,12 +37,9 @@ from ha_report.incident.vendors.hana_replication import (
     sync_label,
     unregistered_site,
 )
-from ha_report.incident.vendors.hana_sync_losses import SyncLoss, network_change_before, past_sync_losses
-from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.times import time_formatter
-from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.times import utc
-from ha_report.translation import Phrase
+from ha_report.vendors.hana_sync_losses import SyncLoss, network_change_before, past_sync_losses
+from ha_report.wording.phrases import listed
+from ha_report.wording.times import time_formatter
 
 _NEEDS_SYNC = Phrase(
     "The agent starts and promotes a database only if the replication state shows which database has the latest data."

@@ -4,27 +4,27 @@ from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from operator import attrgetter
 
-from ha_report.diagnosis.investigation.preceding_events import onset_of
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.changes.model import COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
+from ha_report.cluster.changes.net_changes import net_changes
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import members_in, parents_of
+from ha_report.cluster.config.service_names import matches_program_name
+from ha_report.cluster.event_lookups import END_OF_TIME, quotes
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import base_name, has_name
+from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
+from ha_report.cluster.time_tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
+from ha_report.diagnosis.causes.preceding_events import onset_of
+from ha_report.evidence.said import end_of_moment
+from ha_report.evidence.voice import voice_of_resource
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.changes.all_changes import changes_of
-from ha_report.incident.changes.model import COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
-from ha_report.incident.changes.net_changes import net_changes
-from ha_report.incident.cluster_config.lookups import members_in, parents_of
-from ha_report.incident.cluster_config.service_names import matches_program_name
-from ha_report.incident.event_lookups import END_OF_TIME, quotes
-from ha_report.incident.evidence.said import end_of_moment
-from ha_report.incident.evidence.voice import voice_of_resource
-from ha_report.incident.grouping import grouped
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import base_name, has_name
-from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
-from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.incident.time_tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
-from ha_report.incident.wording.phrases import format_date_time, format_time, listed
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.placement.cib.values import is_true
+from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import format_date_time, format_time, listed
 
 _MAX_REPORTED, _MAX_EXAMINED, _MAX_RESOURCES = 3, 2000, 20
 _AFFECTS_STACK = lazy_compile(

@@ -3,22 +3,22 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.config.service_names import matches_program_name
+from ha_report.cluster.model.node_system import ConfigFile
+from ha_report.cluster.nodes.node_paths import is_below, is_log_path, is_program_path
+from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.diagnosis.advice import Command, agent_log, diagnostic_steps, is_command
 from ha_report.diagnosis.advice.logs_and_checks import has_log
-from ha_report.diagnosis.investigation.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
-from ha_report.diagnosis.investigation.symptom_match import classify_message, subjects_of
-from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.cluster_config.service_names import matches_program_name
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.message_clarity import Clarity
-from ha_report.incident.lines.whole_messages import advice_in
-from ha_report.incident.model.node_system import ConfigFile
-from ha_report.incident.nodes.node_paths import is_below, is_log_path, is_program_path
-from ha_report.incident.nodes.service_config_differences import config_files
-from ha_report.incident.results.finding import Basis, Finding
-from ha_report.incident.troubles.model import Trouble
-from ha_report.incident.wording.phrases import listed
+from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.causes.symptom_match import classify_message, subjects_of
+from ha_report.logs.lines.message_clarity import Clarity
+from ha_report.logs.lines.whole_messages import advice_in
+from ha_report.results.finding import Basis, Finding
 from ha_report.translation import Phrase
+from ha_report.troubles.model import Trouble
+from ha_report.wording.phrases import listed
 
 _MAX_FILES = 3
 

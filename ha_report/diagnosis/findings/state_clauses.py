@@ -6,12 +6,12 @@ than how the cluster lists them, or what it refuses to do.  A `label` is printed
 
 from collections.abc import Sequence
 
-from ha_report.incident.facts.all_facts import facts_of_node
-from ha_report.incident.facts.lasting_facts import facts_at_end, ongoing_facts_of_services
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.incident import Incident
-from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.cluster.cluster_data import Incident
+from ha_report.facts.all_facts import facts_of_node
+from ha_report.facts.lasting_facts import facts_at_end, ongoing_facts_of_services
+from ha_report.facts.model import FactKind
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import abbreviated_list, listed
 
 
 def stopped_clause(incident: Incident, names: Sequence[str], label: str | None = None) -> Phrase:

@@ -2,19 +2,19 @@
 
 from itertools import groupby
 
+from ha_report.cluster.changes.earlier_settings import parameters_at
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.nodes.fencing import fencings
 from ha_report.diagnosis.advice import Command
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import Fact, FactKind
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.changes.earlier_settings import parameters_at
-from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.facts.all_facts import fact_with_id
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.history.disabled_periods import REMOVED
-from ha_report.incident.history.last_state import resource_location
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.results.finding import Finding
+from ha_report.history.disabled_periods import REMOVED
+from ha_report.history.last_state import resource_location
+from ha_report.history.periods import history_of
 from ha_report.knowledge.base import symptoms
+from ha_report.results.finding import Finding
 
 _CRM_PARAMETER = lazy_compile(r"crm resource param (?P<resource>\S+) (?:set|delete) (?P<name>\S+)(?P<value> .)?")
 _PCS_PARAMETER = lazy_compile(r"pcs (?:resource|stonith) update (?P<resource>\S+) '?(?P<name>[\w-]+)=(?P<value>.)?")

@@ -2,21 +2,21 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.incident.cluster_config.lookups import is_user_service, states_of
-from ha_report.incident.event_lookups import END_OF_TIME, quotes
-from ha_report.incident.facts.all_facts import fact_with_id, facts_of, facts_of_resource
-from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, is_recovery, with_effects
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.grouping import grouped
-from ha_report.incident.history.last_state import resource_location
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import UNPROMOTED
-from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.time_order import untimed_first
-from ha_report.incident.time_tolerances import MAX_FLAPPING_INTERVAL, SETTLED
-from ha_report.incident.wording.resource_sentences import UNPROMOTED_RUN
-from ha_report.incident.wording.statements import (
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import is_user_service, states_of
+from ha_report.cluster.event_lookups import END_OF_TIME, quotes
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import UNPROMOTED
+from ha_report.cluster.time_order import untimed_first
+from ha_report.cluster.time_tolerances import MAX_FLAPPING_INTERVAL, SETTLED
+from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
+from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, is_recovery, with_effects
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.last_state import resource_location
+from ha_report.history.periods import history_of
+from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.wording.resource_sentences import UNPROMOTED_RUN
+from ha_report.wording.statements import (
     Statement,
     describe_end,
     describe_facts,
@@ -25,7 +25,7 @@ from ha_report.incident.wording.statements import (
     displayed_time,
     group_similar,
 )
-from ha_report.incident.wording.times import time_formatter
+from ha_report.wording.times import time_formatter
 
 _MAX_QUOTED = 2  # lines for each sentence
 _KINDS_WITH_NOTABLE_END = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN)

@@ -1,15 +1,15 @@
 """Adapts a remedy to the current state: drops disruptive steps if the trouble is over, or marks those that restore service."""
 
+from ha_report.cluster.cluster_data import Incident
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.claim_subjects import affected_nodes, affected_resources
 from ha_report.diagnosis.impact.corrected_parameters import is_needless_change, without_needless_changes
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.service_state import impaired_resources
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Finding, Topic
-from ha_report.incident.wording.phrases import format_time
+from ha_report.history.last_state import is_node_up
+from ha_report.history.service_state import impaired_resources
+from ha_report.results.finding import Finding, Topic
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import format_time
 
 _STOPS = lazy_compile(r" (?:stop|disable|Stopped)\b")  # other commands that interrupt change a setting
 _RESTARTS = lazy_compile(r" (?:--)?restart\b")

@@ -2,13 +2,13 @@
 
 from collections.abc import Collection
 
-from ha_report.diagnosis.investigation.activities import changes_on_node
-from ha_report.incident.changes.model import Change
-from ha_report.incident.history.run_intervals import run_intervals_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.wording.phrases import listed
+from ha_report.cluster.changes.model import Change
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.operations.model import Failure
+from ha_report.evidence.activities import changes_on_node
+from ha_report.history.run_intervals import run_intervals_of
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 
 def untested_repair_step(

@@ -3,14 +3,14 @@
 Sources: the agents ping, ifspeed, attribute, SysInfo and Health* of Pacemaker, and ethmonitor of resource-agents.
 """
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import agent_type, configured_resources
+from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.diagnosis.advice import networking, system, watch_attributes
 from ha_report.diagnosis.reason_chain.blocked_connections import blocked_ping_reasons
-from ha_report.incident.cluster_config.lookups import agent_type, configured_resources
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import ConfiguredResource
-from ha_report.incident.wording.phrases import alternatives
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import alternatives
 
 _PING_AGENTS = ("ping", "pingd")
 CONNECTIVITY_AGENTS = (*_PING_AGENTS, "ethmonitor", "ifspeed")

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import known_nodes, stack_facts
+from ha_report.cluster.model.firewall import FirewallRule
+from ha_report.cluster.nodes.firewall import Packet, probe_firewall, rule_against_connection
 from ha_report.diagnosis.advice import networking
-from ha_report.incident.cluster_config.lookups import known_nodes, stack_facts
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.firewall import FirewallRule
-from ha_report.incident.nodes.firewall import Packet, probe_firewall, rule_against_connection
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 

@@ -6,15 +6,14 @@ A failure explains why a resource stopped.  These reasons explain why it stays d
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Evidence, Source
 from ha_report.diagnosis.reason_chain.changes import CHANGE
 from ha_report.diagnosis.reason_chain.origins import latest_answers, unconnected_remote_reasons, with_origins
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure, remedies
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
-from ha_report.incident.history.service_state import impaired_resources
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import Evidence, Source
-from ha_report.incident.results.finding import Aspect, Part
+from ha_report.history.last_state import is_down_now, stopped_everywhere
+from ha_report.history.service_state import impaired_resources
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.for_all_nodes import merge_across_nodes
@@ -27,6 +26,7 @@ from ha_report.placement.reasons.reason import (
     without_dependencies,
 )
 from ha_report.placement.reasons.without_cib import hidden_banned_resources, reasons_without_cib
+from ha_report.results.finding import Aspect, Part
 
 _MAX_RESOURCES = 100  # limits the cost: explaining one resource visits all others
 _MAX_LINKS = 6  # links of a chain that one finding shows

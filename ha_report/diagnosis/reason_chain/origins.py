@@ -2,26 +2,25 @@
 
 from collections.abc import Callable, Iterator
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import known_nodes, parameters_of, stack_facts
+from ha_report.cluster.event_lookups import events_about, time_or_end
+from ha_report.cluster.model.core import has_name
+from ha_report.cluster.nodes.remote_nodes import remote_nodes
+from ha_report.cluster.time_order import untimed_first
 from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
 from ha_report.diagnosis.advice.resources import reprobe_command
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
-from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
+from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, reason_for_attribute_value
 from ha_report.diagnosis.reason_chain.blocked_connections import blocked_quorum_server_reasons
 from ha_report.diagnosis.reason_chain.changes import last_change, last_promotion_us
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure, remedies
-from ha_report.incident.cluster_config.lookups import known_nodes, parameters_of, stack_facts
-from ha_report.incident.event_lookups import events_about, time_or_end
-from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
-from ha_report.incident.facts.episodes import lasting_absence
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import is_node_up, resource_location
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.message_form import bare_message
-from ha_report.incident.model.core import has_name
-from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.time_order import untimed_first
-from ha_report.incident.wording.phrases import shortened
+from ha_report.facts.all_facts import facts_of, facts_of_resource
+from ha_report.facts.episodes import lasting_absence
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import is_node_up, resource_location
+from ha_report.logs.lines.message_form import bare_message
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import NO_OWNER
@@ -29,6 +28,7 @@ from ha_report.placement.reasons.for_all_nodes import merge_across_nodes
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, configured_id
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import shortened
 
 _MAX_DEPTH = 8  # prevents loops: a rule can ban the resource that sets its attribute
 

@@ -2,6 +2,11 @@
 
 from collections.abc import Callable, Iterable
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.constraint_graph import DRBD_CONSTRAINT_PREFIX, MOVE_CONSTRAINT_PREFIXES
+from ha_report.cluster.config.lookups import resource_of
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.nodes.fence_devices import listed_hosts
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
     QUORUM,
@@ -25,16 +30,11 @@ from ha_report.diagnosis.advice import (
     start_cluster,
     watch_attributes,
 )
-from ha_report.diagnosis.investigation.probed_causes import start_obstacles
-from ha_report.incident.cluster_config.constraint_graph import DRBD_CONSTRAINT_PREFIX, MOVE_CONSTRAINT_PREFIXES
-from ha_report.incident.cluster_config.lookups import resource_of
-from ha_report.incident.history.last_state import cluster_nodes
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import StackFacts
-from ha_report.incident.nodes.fence_devices import listed_hosts
-from ha_report.incident.wording.phrases import listed
+from ha_report.diagnosis.causes.probed_causes import start_obstacles
+from ha_report.history.last_state import cluster_nodes
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _Remedy = Callable[["Incident", "Reason"], Iterable[str]]
 

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.operations.failure_wording import reported_reason
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.time_order import untimed_first
 from ha_report.diagnosis.claim_subjects import failures_of_each
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
-from ha_report.incident.history.time_bounds import is_same_or_later
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import base_name
-from ha_report.incident.operations.failure_wording import reported_reason
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Finding
-from ha_report.incident.time_order import untimed_first
+from ha_report.history.time_bounds import is_same_or_later
 from ha_report.placement.reasons.reason import PlacementAnswer, Reason
+from ha_report.results.finding import Finding
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 

@@ -2,22 +2,22 @@
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.diagnosis.investigation.probed_causes import start_obstacles
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.model.core import Source
+from ha_report.diagnosis.causes.probed_causes import start_obstacles
 from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.reason_chain.remedies import remedies
-from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Source
-from ha_report.incident.results.placement_answers import (
+from ha_report.placement.cib_at_time import latest_evaluation, with_later_stops
+from ha_report.placement.model import Resource
+from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
+from ha_report.results.placement_answers import (
     AnswerReason,
     CibStatement,
     ClusterAnswers,
     NodeAnswer,
     ResourceAnswers,
 )
-from ha_report.placement.cib_at_time import latest_evaluation, with_later_stops
-from ha_report.placement.model import Resource
-from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -5,7 +5,7 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_promotable.c.
 
 from functools import cmp_to_key
 
-from ha_report.incident.model.core import base_name
+from ha_report.cluster.model.core import base_name
 from ha_report.placement.assignment.apply_colocation import apply
 from ha_report.placement.assignment.colocated_scores import ScoreOptions, has_influence, with_colocated_scores
 from ha_report.placement.assignment.colocation_lists import this_with, with_this

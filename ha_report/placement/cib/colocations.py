@@ -6,7 +6,7 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_colocation.c, pcmk_sched_group.c an
 from bisect import bisect_left
 from itertools import pairwise
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.cib.constraints import (
     constraint_resource,
     expand_resource_name,

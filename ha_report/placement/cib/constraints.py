@@ -6,7 +6,7 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_location.c, pcmk_sched_tickets.c an
 import re
 from collections.abc import Iterable, Mapping, Sequence
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement, children
 from ha_report.placement.cib.nodes import mark_for_fencing
 from ha_report.placement.cib.options import is_on

@@ -7,8 +7,8 @@ Source: Pacemaker's lib/pengine/pe_digest.c and lib/common/digest.c.
 import hashlib
 from collections.abc import Mapping
 
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings
 from ha_report.placement.cib.operations import configured_operation, interval_of
 from ha_report.placement.cib.resources import parameters_on

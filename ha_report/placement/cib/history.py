@@ -5,8 +5,8 @@ Source: Pacemaker's lib/pengine/unpack.c (unpack_status, unpack_lrm_resource, pr
 
 from functools import cmp_to_key
 
-from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.incident.model.core import base_name
+from ha_report.cluster.config.cib_tree import Element
+from ha_report.cluster.model.core import base_name
 from ha_report.placement.cib.active_nodes import add_active
 from ha_report.placement.cib.elements import ImplicitElement, child, children
 from ha_report.placement.cib.nodes import (

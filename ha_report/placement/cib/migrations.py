@@ -3,8 +3,8 @@
 Source: Pacemaker's lib/pengine/unpack.c (unpack_migrate_to_success and the functions after it).
 """
 
-from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.incident.model.core import OcfRc
+from ha_report.cluster.config.cib_tree import Element
+from ha_report.cluster.model.core import OcfRc
 from ha_report.placement.cib.active_nodes import add_active
 from ha_report.placement.cib.operations import compare_age, history_entries
 from ha_report.placement.cib.values import whole_number

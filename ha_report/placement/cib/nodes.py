@@ -5,7 +5,7 @@ Source: Pacemaker's lib/pengine/unpack.c (unpack_nodes, determine_online_status)
 
 from bisect import insort
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import duration_ms, has_startup_fencing, is_on, option
 from ha_report.placement.cib.rules import RuleInput

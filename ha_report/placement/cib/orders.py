@@ -7,7 +7,7 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_ordering.c.
 from collections.abc import Mapping
 from itertools import pairwise
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.cib.constraints import constraint_resource, expand_resource_name, resource_sets, resources_in
 from ha_report.placement.cib.values import boolean, score_of, whole_number
 from ha_report.placement.cluster_model import ClusterModel

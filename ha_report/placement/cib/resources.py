@@ -3,7 +3,7 @@
 Source: Pacemaker's lib/pengine/complex.c (pe__unpack_resource), clone.c, group.c.
 """
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement, add_settings, child, children
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import RuleInput

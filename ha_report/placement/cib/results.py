@@ -5,7 +5,7 @@ Source: Pacemaker's lib/pengine/unpack.c (unpack_rsc_op, remap_operation, update
 
 from dataclasses import dataclass
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.cib.digests import parameters_changed_since
 from ha_report.placement.cib.fail_counts import expected_rc, fail_count
 from ha_report.placement.cib.nodes import can_fence

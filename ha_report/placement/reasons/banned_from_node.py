@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.model.core import OcfRc
+from ha_report.cluster.model.core import OcfRc
 from ha_report.placement.assignment.assign import is_banned_by_fail_count
 from ha_report.placement.assignment.capacity import colocated_resources, placement_strategy
 from ha_report.placement.cib.fail_counts import fail_count

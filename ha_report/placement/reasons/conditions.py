@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.cluster_config.cib_tree import Element
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement
 from ha_report.placement.cib.rules import RuleInput, expand_submatches, is_met, misleading_type
 from ha_report.placement.cib.values import line_of

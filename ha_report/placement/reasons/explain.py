@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Iterator
 from itertools import islice
 
-from ha_report.incident.wording.phrases import listed
 from ha_report.placement.assignment.blocked import StartBlocker
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.model import Node, Resource, ResourceKind, Role, with_ancestors
@@ -15,6 +14,7 @@ from ha_report.placement.reasons.preferences import negative_score_reasons, pref
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult, configured_id
 from ha_report.placement.reasons.stopped_everywhere import setting_reasons
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _MAX_DEPTH = 6  # of a chain of dependencies
 _UNMANAGED_KINDS = (

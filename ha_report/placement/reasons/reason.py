@@ -5,8 +5,8 @@ from __future__ import annotations
 from enum import Enum
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
-from ha_report.incident.model.core import Evidence
+from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
+from ha_report.cluster.model.core import Evidence
 from ha_report.placement.cib.values import INFINITY
 from ha_report.translation import Phrase
 

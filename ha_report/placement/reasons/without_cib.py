@@ -2,23 +2,23 @@
 
 from collections.abc import Iterator
 
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.incident.cluster_config.constraint_graph import (
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.cib_tree import Element
+from ha_report.cluster.config.constraint_graph import (
     MINUS_INFINITY,
     constraints,
     constraints_on,
     is_for_promoted_role,
     name_and_parent_names,
 )
-from ha_report.incident.cluster_config.lookups import TRUE, known_nodes, properties_of, property_source
-from ha_report.incident.event_lookups import distinct_events, events_of
-from ha_report.incident.history.hidden_resources import hidden_resources
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.model.configuration import Constraint
-from ha_report.incident.model.core import Evidence, FailCount, NodeState, Source, base_name
-from ha_report.incident.nodes.remote_nodes import remote_nodes
+from ha_report.cluster.config.lookups import TRUE, known_nodes, properties_of, property_source
+from ha_report.cluster.event_lookups import distinct_events, events_of
+from ha_report.cluster.model.configuration import Constraint
+from ha_report.cluster.model.core import Evidence, FailCount, NodeState, Source, base_name
+from ha_report.cluster.nodes.remote_nodes import remote_nodes
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.hidden_resources import hidden_resources
+from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.cib.elements import ImplicitElement
 from ha_report.placement.cib.rules import RuleInput, is_met
 from ha_report.placement.cib.values import INFINITY, score_of

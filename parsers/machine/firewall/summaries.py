@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.incident.model.configuration import BlockingRule, ClosedFirewall, MachineFacts
-from ha_report.incident.model.firewall import FirewallRule, PacketFilter
-from ha_report.incident.model.node_system import OutgoingBlock, Setting
-from ha_report.incident.nodes.firewall import MAX_FILTERS, Packet, rule_applies
+from ha_report.cluster.model.configuration import BlockingRule, ClosedFirewall, MachineFacts
+from ha_report.cluster.model.firewall import FirewallRule, PacketFilter
+from ha_report.cluster.model.node_system import OutgoingBlock, Setting
+from ha_report.cluster.nodes.firewall import MAX_FILTERS, Packet, rule_applies
 
 _ALL_PORTS = range(1 << 16)
 

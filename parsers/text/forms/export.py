@@ -11,7 +11,7 @@ from itertools import pairwise
 from tempfile import SpooledTemporaryFile
 from typing import IO, NamedTuple
 
-from ha_report.incident.time_tolerances import VIEWER_LAG_S
+from ha_report.cluster.time_tolerances import VIEWER_LAG_S
 from parsers.logs.timestamps_and_year_rollover import DAY, LineTime, in_nearest_year, timed_lines, zone_difference_s
 from parsers.text.forms.model import Lines, NumberedLine
 from parsers.text.written_times import WrittenTime, interpretations_of

@@ -10,7 +10,7 @@ from collectors.node import shared_paths
 from collectors.node.collected_items import ITEMS
 from collectors.node.program import CollectionScope, follow_up_program
 from collectors.redaction.mask_file import Redactor
-from ha_report.incident.lines.named_things import _PATH
+from ha_report.logs.lines.named_things import _PATH
 from tests.collectors.collecting import ALL_SHELLS
 from tests.collectors.node.fake_node import KEY, NOBODY, Node, ago, facts, needs_root
 

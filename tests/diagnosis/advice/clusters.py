@@ -1,15 +1,15 @@
 """A cluster of which no more is known than its configuration and versions, and all that can be advised for it."""
 
-from ha_report.incident.build import build
-from ha_report.incident.incident import FileFacts, Readings
-from ha_report.incident.model.configuration import (
+from ha_report.cluster.build import build
+from ha_report.cluster.cluster_data import FileFacts, Readings
+from ha_report.cluster.model.configuration import (
     Configuration,
     ConfiguredOperation,
     ConfiguredResource,
     Version,
     VersionFacts,
 )
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.core import Source
 
 VERSIONS = ("1.0.12", "1.1.7", "1.1.12", "1.1.16", "1.1.24", "2.0.5", "2.1.10", "3.0.2")
 HERE = Source("cib.xml", 1)

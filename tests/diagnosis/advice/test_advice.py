@@ -11,7 +11,7 @@ from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.engine import findings_of
 from reports.content.build_report import build_report
 from tests.diagnosis.advice.clusters import OPERATIONS, RESOURCES, incident_with
-from tests.support.incidents import DATA, copied, diagnosed, incident_of
+from tests.support.cluster_data import DATA, copied, diagnosed, incident_of
 
 
 def test_a_command_keeps_what_it_knows_between_processes():

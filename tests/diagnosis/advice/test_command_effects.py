@@ -13,7 +13,7 @@ from reports.findings.remedy_steps import remedy_steps
 from tests.diagnosis.advice.all_commands import commands_for, fixed_commands
 from tests.diagnosis.advice.clusters import RESOURCES, incident_with
 from tests.diagnosis.advice.safe_commands import DESTROYS
-from tests.support.incidents import diagnosed, incident_of
+from tests.support.cluster_data import diagnosed, incident_of
 
 CIB = """<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1"><configuration>
 <crm_config><cluster_property_set id="o"><nvpair id="s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>

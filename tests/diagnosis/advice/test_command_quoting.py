@@ -7,10 +7,10 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
+from ha_report.cluster.cluster_data import FileFacts
+from ha_report.cluster.model.configuration import StackFacts
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
-from ha_report.incident.incident import FileFacts
-from ha_report.incident.model.configuration import StackFacts
 from tests.diagnosis.advice.all_commands import fixed_commands
 from tests.diagnosis.advice.clusters import CALLS, HERE, RESOURCES, incident_with
 

@@ -11,7 +11,7 @@ from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.knowledge.model import Advice
 from tests.diagnosis.advice.all_commands import commands_for, fixed_commands
 from tests.diagnosis.advice.clusters import RESOURCES, TIME_US, incident_with
-from tests.support.incidents import diagnosed, incident_of
+from tests.support.cluster_data import diagnosed, incident_of
 
 AT = "Mar  3 08:15:40 red"
 NO_INTERFACE = f"{AT} corosync[60]:   [MAIN  ] parse error in config: No interfaces defined\n"

@@ -4,10 +4,10 @@ import re
 
 import pytest
 
+from ha_report.cluster.config.lookups import resource_of
 from ha_report.diagnosis.advice import move_monitor, set_timeout
 from ha_report.diagnosis.advice.preconditions import PRECONDITIONS
 from ha_report.diagnosis.advice.symptom_steps import command_of, expand_steps
-from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.model import CommandStep, Shell
 from reports.findings.remedy_steps import numbered_steps, remedy_steps
@@ -16,7 +16,7 @@ from tests.diagnosis.advice.safe_commands import harms_of
 from tests.diagnosis.invariants.healing import recovery_of
 from tests.reading.sources import write
 from tests.support.all_cases import each_case
-from tests.support.incidents import diagnosed, incident_of
+from tests.support.cluster_data import diagnosed, incident_of
 from tests.support.small_cases import folder_of
 
 DRASTIC = ("interrupts", "destroys", "powers off")

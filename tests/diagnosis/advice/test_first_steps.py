@@ -6,7 +6,7 @@ import pytest
 
 from tests.audit.clusters import ban, bundle, cib
 from tests.placement.cibs import ONLINE, history, operation, state
-from tests.support.incidents import DATA, copied, diagnosed, diagnosed_copy
+from tests.support.cluster_data import DATA, copied, diagnosed, diagnosed_copy
 
 STATUS = """\
 Stack: corosync

@@ -6,7 +6,7 @@ from ha_report.diagnosis.advice import QUORUM
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure, remedies
 from ha_report.placement.reasons.reason import Reason
 from tests.diagnosis.advice.clusters import incident_with
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 STATUS = """\
 Stack: corosync

@@ -9,7 +9,7 @@ from ha_report.errors import NothingToRead
 from tests.diagnosis.advice.clusters import CALLS, VERSIONS, incident_with
 from tests.diagnosis.advice.safe_commands import harms_in, harms_of_report
 from tests.support.all_cases import FIELD, OWN, each_case
-from tests.support.incidents import copied, incident_of
+from tests.support.cluster_data import copied, incident_of
 from tests.support.outside import outside_cases
 
 # test_lab_causes.py looks for harm in the captures of the lab, as it diagnoses them anyway.

@@ -7,7 +7,7 @@ from reports.content.build_report import build_report
 from reports.html.page import render
 from reports.markdown import ticket
 from reports.terminal import full_view
-from tests.support.incidents import SYMPTOMS, copied, diagnosed, incident_of
+from tests.support.cluster_data import SYMPTOMS, copied, diagnosed, incident_of
 
 HELD = SYMPTOMS / "httpd-port-taken" / "positive-holder"
 STATUS = """Stack: corosync

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.diagnosis import advice
 from tests.diagnosis.advice.clusters import incident_with
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 
 def commands(steps):

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from tests.support.incidents import DATA, diagnosed
+from tests.support.cluster_data import DATA, diagnosed
 
 CASES = re.split(r"^=== ", (DATA.parent / "service_failures.txt").read_text(), flags=re.MULTILINE)[1:]
 

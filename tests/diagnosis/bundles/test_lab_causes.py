@@ -7,7 +7,7 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from tests.diagnosis.advice.safe_commands import harms_of_report
 from tests.support.all_cases import LAB, each_case
-from tests.support.incidents import copied, diagnosed, errors, incident_of
+from tests.support.cluster_data import copied, diagnosed, errors, incident_of
 from tests.support.true_failures import against_truth
 
 pytestmark = [pytest.mark.long, pytest.mark.lab]

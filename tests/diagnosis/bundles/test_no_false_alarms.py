@@ -5,9 +5,9 @@ import shutil
 
 import pytest
 
-from ha_report.incident.history.run_intervals import all_run_intervals
-from ha_report.incident.story.build_story import fact_steps
-from tests.support.incidents import DATA, copied, diagnosed_copy, errors, incident_of
+from ha_report.history.run_intervals import all_run_intervals
+from ha_report.incidents.story.build_story import fact_steps
+from tests.support.cluster_data import DATA, copied, diagnosed_copy, errors, incident_of
 from tests.support.outside import outside_files
 from tests.support.paths import SHARED
 

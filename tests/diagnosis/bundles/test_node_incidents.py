@@ -6,9 +6,9 @@ from contextlib import ExitStack
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.history.model import Membership
-from ha_report.incident.history.periods import history_of
-from tests.support.incidents import incident_of
+from ha_report.history.model import Membership
+from ha_report.history.periods import history_of
+from tests.support.cluster_data import incident_of
 from tests.support.paths import ROOT
 
 BUNDLES = ROOT / "tests/data/nodes"

@@ -7,7 +7,7 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from ha_report.diagnosis.checks.run import violations_of
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 from tests.support.paths import ROOT
 
 KINDS = ROOT / "tests/data/kinds"

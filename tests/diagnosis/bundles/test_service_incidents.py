@@ -5,10 +5,10 @@ from functools import cache
 
 import pytest
 
+from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.changes.all_changes import changes_of
 from ha_report.reading import read_incident
-from tests.support.incidents import clues, incident_of
+from tests.support.cluster_data import clues, incident_of
 from tests.support.paths import ROOT
 
 # The end of the first finding's title, and words of its first step.

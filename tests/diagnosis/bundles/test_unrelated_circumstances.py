@@ -6,9 +6,9 @@ import pytest
 
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
-from ha_report.incident.results.finding import Basis
+from ha_report.results.finding import Basis
 from tests.support.all_cases import FIELD, each_case
-from tests.support.incidents import diagnosed, unpack_archives
+from tests.support.cluster_data import diagnosed, unpack_archives
 
 pytestmark = pytest.mark.long
 

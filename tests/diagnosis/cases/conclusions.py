@@ -18,7 +18,7 @@ parted by " | ", and holds if each of them does.  `not` before a clause demands 
 import re
 from typing import NamedTuple
 
-from ha_report.incident.results.finding import Aspect
+from ha_report.results.finding import Aspect
 
 INDENT, SEPARATOR = "    ", " | "
 

@@ -4,8 +4,8 @@ import shlex
 
 import pytest
 
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.cluster.model.core import Evidence
+from ha_report.results.finding import Aspect, Finding, Part
 from tests.diagnosis.cases.conclusions import differences, parsed, written
 from tests.support.small_cases import FOLDERS, NAMES, expected_of, expected_of_folders, findings_on
 

@@ -5,8 +5,8 @@ from datetime import timezone
 from itertools import pairwise
 
 from benchmarks.field.causes import Label, judge
-from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.requested_window import AskedWindow
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.requested_window import AskedWindow
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.reading import read_incident
 from reports.exports import report_json

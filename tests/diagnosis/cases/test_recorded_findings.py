@@ -7,7 +7,7 @@ What these and all other cases must conclude is the subject of test_conclusions.
 import pytest
 
 from tests.diagnosis.cases.findings_as_text import lines_of
-from tests.support.incidents import DATA
+from tests.support.cluster_data import DATA
 from tests.support.small_cases import NAME, findings_on, sections
 
 pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case

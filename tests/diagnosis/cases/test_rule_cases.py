@@ -5,10 +5,10 @@ import re
 import pytest
 
 from ha_report.diagnosis.engine import findings_of, rules
-from ha_report.incident.history.service_state import service_state
+from ha_report.history.service_state import service_state
 from reports.summary.headline import verdict_of
+from tests.support.cluster_data import DATA, copied, diagnosed, diagnosed_copy, errors, incident_of, without_one_line
 from tests.support.each_row import by_id, for_each
-from tests.support.incidents import DATA, copied, diagnosed, diagnosed_copy, errors, incident_of, without_one_line
 
 pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
 

@@ -5,10 +5,10 @@ import re
 import pytest
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
+from ha_report.diagnosis.causes.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import daemon_symptoms, symptoms
+from tests.support.cluster_data import SYMPTOMS, copied, diagnosed, diagnosed_copy, without_one_line
 from tests.support.each_row import by_id, for_each
-from tests.support.incidents import SYMPTOMS, copied, diagnosed, diagnosed_copy, without_one_line
 
 pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
 

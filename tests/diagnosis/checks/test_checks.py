@@ -9,8 +9,8 @@ import pytest
 from ha_report.diagnosis.checks import measurements
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of, results_of, violations_of
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.results.check_result import CheckLevel, CheckOutcome
 from ha_report.knowledge.checks import check_texts
+from ha_report.results.check_result import CheckLevel, CheckOutcome
 from tests.diagnosis.checks import cases_of_cluster as cluster
 from tests.diagnosis.checks import cases_of_sap as sap
 from tests.diagnosis.checks import cases_of_services as services

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.checks.run import checks_in, results_of
-from ha_report.incident.results.check_result import CheckOutcome
+from ha_report.results.check_result import CheckOutcome
 from tests.diagnosis.checks.cases_of_sap import ENSA1, ENSA2, HANA
 from tests.diagnosis.checks.healthy import drop, incident_with
 from tests.support.all_cases import each_case

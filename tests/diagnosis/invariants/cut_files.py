@@ -2,11 +2,11 @@
 
 import random
 
-from ha_report.incident.history.last_state import is_down_now, is_node_up
-from ha_report.incident.history.service_state import service_state
-from ha_report.incident.model.core import base_name
+from ha_report.cluster.model.core import base_name
+from ha_report.history.last_state import is_down_now, is_node_up
+from ha_report.history.service_state import service_state
 from reports.summary.state_lines import overall_lines
-from tests.support.incidents import set_date
+from tests.support.cluster_data import set_date
 
 CUTS = 3  # of each case
 

@@ -7,12 +7,12 @@ from dataclasses import replace
 from unittest import mock
 
 from ha_report import translation
-from ha_report.incident.history.periods import history_of
+from ha_report.history.periods import history_of
 from reports.summary.build_summary import base_summary
 from tests.diagnosis.invariants.differences import differences
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES
 from tests.support.all_cases import Diagnosed
-from tests.support.incidents import set_date, unpack_archives
+from tests.support.cluster_data import set_date, unpack_archives
 
 # Words of our own sentences, which a decision by wording would find there.
 RESOURCES = (

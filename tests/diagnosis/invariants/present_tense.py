@@ -3,14 +3,14 @@
 import re
 
 from ha_report.diagnosis.advice import Command
-from ha_report.incident.facts.all_facts import fact_with_id
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import is_down_now, is_node_up, resource_location
-from ha_report.incident.history.service_state import down_resources
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import is_down_now, is_node_up, resource_location
+from ha_report.history.service_state import down_resources
 from tests.diagnosis.invariants.healing import recovery_of
-from tests.incident.facts.fact_references import without_facts
-from tests.incident.outputs_agree import disagreements
-from tests.support.incidents import set_date
+from tests.facts.fact_references import without_facts
+from tests.support.cluster_data import set_date
+from tests.support.outputs_agree import disagreements
 
 DRASTIC = ("destroys", "powers off")
 STOPS_OR_CLEANS_UP = re.compile(

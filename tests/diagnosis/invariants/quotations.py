@@ -2,8 +2,8 @@
 
 import re
 
-from ha_report.incident.evidence.gather import with_evidence
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.core import Source
+from ha_report.evidence.gather import with_evidence
 from ha_report.translation import Phrase
 
 

@@ -13,7 +13,7 @@ from collectors.redaction.clean_bundle import RECORD
 from ha_report.commands.main import main
 from tests.diagnosis.invariants.differences import differences
 from tests.support.all_cases import FIELD
-from tests.support.incidents import set_date
+from tests.support.cluster_data import set_date
 
 # tests/masking/test_anonymous_bundles.py checks these with `redact --anonymize`, which masks secrets, too.
 LAB_BUNDLES = {

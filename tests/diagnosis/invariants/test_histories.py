@@ -6,11 +6,11 @@ from datetime import timedelta, timezone
 import pytest
 
 from benchmarks.growing import BEGIN, CONTROLLER, Cluster
+from ha_report.cluster.cluster_data import ALL_TIMES, Window
 from ha_report.diagnosis.engine import findings_of
-from ha_report.disruptions.all_disruptions import disruptions_of
-from ha_report.disruptions.their_findings import findings_by_number
-from ha_report.incident.history.degraded_and_flapping import flapping_services
-from ha_report.incident.incident import ALL_TIMES, Window
+from ha_report.history.degraded_and_flapping import flapping_services
+from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.their_findings import findings_by_number
 from ha_report.reading import read_incident
 from ha_report.reporting import report_on
 from ha_report.times import SECOND, microseconds

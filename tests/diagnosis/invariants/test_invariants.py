@@ -17,7 +17,7 @@ from tests.diagnosis.invariants.quotations import misquotations
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES, changed_by_redaction
 from tests.diagnosis.invariants.unrelated_lines import changed_by_padding
 from tests.support.all_cases import FIELD, LAB, OWN, each_case
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 from tests.support.known_failures import listed_in
 from tests.support.outside import LISTED
 
@@ -34,7 +34,7 @@ def is_small(case):
 
 
 def is_small_and_unpacked(case):
-    """tests/incident/history/test_history_of_bundles.py checks the states of whole bundles."""
+    """tests/history/test_history_of_bundles.py checks the states of whole bundles."""
     return is_small(case) and not any(case.folder.glob("*.tar*"))
 
 

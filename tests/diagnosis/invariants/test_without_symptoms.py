@@ -11,7 +11,7 @@ import pytest
 from ha_report.errors import UserError
 from ha_report.knowledge.base import Site, built_in_symptoms, using_site
 from tests.support.all_cases import FIELD, label_of
-from tests.support.incidents import SYMPTOMS, copied, diagnosed, errors
+from tests.support.cluster_data import SYMPTOMS, copied, diagnosed, errors
 from tests.support.known_failures import listed_in, marks_for
 from tests.support.outside import outside_cases
 from tests.support.paths import ROOT

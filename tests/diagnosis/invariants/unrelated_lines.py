@@ -11,7 +11,7 @@ from functools import lru_cache
 from tests.diagnosis.cases.conclusions import head_of
 from tests.diagnosis.invariants.differences import differences
 from tests.diagnosis.invariants.padding import LONG, PADDINGS, SHORT, setting_of
-from tests.support.incidents import set_date
+from tests.support.cluster_data import set_date
 from tests.support.known_failures import listed_in
 
 # It tells which times the logs cover, which new lines do change.

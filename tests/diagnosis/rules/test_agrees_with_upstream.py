@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 FENCED = (
     "Mar  3 08:15:40 red pacemaker-fenced[71]: warning: {agent}[412] stderr: [ 2026-03-03 08:15:40,220 ERROR: Failed: {words} ]\n"

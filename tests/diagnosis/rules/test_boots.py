@@ -2,17 +2,17 @@
 
 import pytest
 
+from ha_report.cluster.nodes.boots import boots_by_node
+from ha_report.cluster.nodes.departures import departures
+from ha_report.cluster.nodes.membership_changes import node_names
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.model import Membership
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.reboot_causes import ShutdownKind, boot_ends
-from ha_report.incident.nodes.boots import boots_by_node
-from ha_report.incident.nodes.departures import departures
-from ha_report.incident.nodes.membership_changes import node_names
-from ha_report.incident.story.build_story import fact_steps
-from ha_report.incident.wording.phrases import format_time
-from tests.support.incidents import incident_of, set_date
+from ha_report.history.last_state import is_node_up
+from ha_report.history.model import Membership
+from ha_report.history.periods import history_of
+from ha_report.history.reboot_causes import ShutdownKind, boot_ends
+from ha_report.incidents.story.build_story import fact_steps
+from ha_report.wording.phrases import format_time
+from tests.support.cluster_data import incident_of, set_date
 
 RUNNING = """\
 02:00:00 pacemaker-controld[95]: notice: Result of start operation for web on node02: ok

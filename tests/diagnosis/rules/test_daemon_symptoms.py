@@ -2,11 +2,11 @@
 
 import pytest
 
-from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
+from ha_report.diagnosis.causes.daemon_problems import explains, symptom_of
 from ha_report.knowledge.base import daemon_symptoms
 from parsers.logs.line_headers import LineReader
+from tests.support.cluster_data import diagnosed
 from tests.support.each_row import by_id, for_each
-from tests.support.incidents import diagnosed
 
 ROWS = daemon_symptoms()
 COROSYNC = "Jun 18 10:{} node01 corosync[2743]:   {}"

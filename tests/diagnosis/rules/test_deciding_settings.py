@@ -5,7 +5,7 @@ from itertools import pairwise
 import pytest
 
 from tests.diagnosis.rules.stall_lines import FENCED, LOST, NOT_SCHEDULED
-from tests.support.incidents import DATA, copied, diagnosed, incident_of
+from tests.support.cluster_data import DATA, copied, diagnosed, incident_of
 
 COROSYNC = "totem {{\n  version: 2\n  token: {}\n}}\nquorum {{\n  provider: corosync_votequorum\n}}\n"
 SAME_MEMBERS = (

@@ -5,7 +5,7 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from tests.reading.sources import write
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 ALONE, WAITING, UP = "StandAlone", "Connecting", "Connected"
 CLUSTER = """Last updated: Mon Nov 23 14:20:11 2026

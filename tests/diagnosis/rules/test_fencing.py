@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.incidents import DATA, copied, diagnosed, errors
+from tests.support.cluster_data import DATA, copied, diagnosed, errors
 
 AT = "Nov 23 02:05:03 beta"
 STATUS = """Cluster Summary:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 LOGIN = "Unable to connect/login to fencing device"
 PLUG = "Failed: Unable to obtain correct plug status or plug is not available"

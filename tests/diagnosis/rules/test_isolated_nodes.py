@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 AT = "2026-11-23T02:45:01+00:00 alpha"
 LEFT = f"{AT} corosync[840]:   [TOTEM ] A new membership (2.1f) was formed. Members left: 1 3"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 HEAD = "Stack: corosync\nCurrent DC: blue (version 2.1.5) - partition with quorum\nLast updated: Mon May  4 10:00:00 2026\n"
 XML = """<?xml version="1.0"?>

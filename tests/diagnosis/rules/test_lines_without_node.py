@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 
 def test_a_loopback_address_is_that_of_some_node(tmp_path):

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.incident import excerpts
-from tests.support.incidents import diagnosed
+from tests.support import excerpts
+from tests.support.cluster_data import diagnosed
 
 COROSYNC = "May  4 {time} red corosync[7]:  {text}\n"
 LEFT = ("10:00:40", "[TOTEM ] A new membership (1.2f) was formed. Members left: 2")

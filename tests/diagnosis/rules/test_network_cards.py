@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 HANG = "e1000e 0000:02:00.0 eth0: Detected Hardware Unit Hang:"
 WATCHDOG = "NETDEV WATCHDOG: eth0 (tg3): transmit queue 0 timed out"

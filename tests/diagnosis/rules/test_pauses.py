@@ -1,7 +1,7 @@
 """Pauses of corosync, and the timeout that they are measured against."""
 
-from ha_report.incident.nodes.token_timeout import token_timeout
-from tests.support.incidents import diagnosed, incident_of
+from ha_report.cluster.nodes.token_timeout import token_timeout
+from tests.support.cluster_data import diagnosed, incident_of
 
 PAUSE = "May  4 10:{}:00 red corosync[900]: [TOTEM ] Process pause detected for {} ms, flushing membership messages.\n"
 

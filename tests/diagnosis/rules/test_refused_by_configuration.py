@@ -1,7 +1,7 @@
 """Where no other rule tells why a resource is down, the evaluation of the CIB does."""
 
 from tests.placement.cibs import OFFLINE, cib, state
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 RULE = (
     '<rsc_location id="only-in-a-zone" rsc="app"><rule id="r" score="-INFINITY">'

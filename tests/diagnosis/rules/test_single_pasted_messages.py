@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.knowledge.base import event_symptoms, patterns
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 HEADER = "Nov 23 02:01:35 node01 pacemaker-controld[96]:  warning: "
 PATTERNS = patterns()

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.diagnosis.rules.stall_lines import FENCED, LOST, NOT_SCHEDULED, STALL
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 
 def first(folder, **logs):

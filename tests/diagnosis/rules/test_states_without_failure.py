@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 STATUS = """\
 Stack: corosync

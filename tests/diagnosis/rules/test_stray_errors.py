@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.incidents import diagnosed
+from tests.support.cluster_data import diagnosed
 
 AT = "Nov 23 02:01:35 red"
 STANDBY = """Last updated: Mon Nov 23 02:05:00 2026

@@ -3,8 +3,8 @@
 import math
 from collections.abc import Iterator, Sequence
 
-from ha_report.disruptions.model import Disruption
-from ha_report.incident.history.time_bounds import Bounds
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.model import Disruption
 from tests.lab.truth import tolerances
 from tests.lab.truth.judge import Grade, Verdict
 from tests.lab.truth.of_resources import PROMOTED

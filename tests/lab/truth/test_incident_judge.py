@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.history.time_bounds import Bounds
+from ha_report.history.time_bounds import Bounds
 from ha_report.times import SECOND
 from tests.lab.truth.forms import Form, unpack
 from tests.lab.truth.of_incidents import judge_incidents

@@ -5,9 +5,9 @@ from datetime import timezone
 from pathlib import Path
 from typing import Any
 
-from ha_report.disruptions.all_disruptions import disruptions_of
-from ha_report.disruptions.model import Disruption
-from ha_report.incident.facts.all_facts import facts_of
+from ha_report.facts.all_facts import facts_of
+from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.model import Disruption
 from ha_report.reading import read_incident
 from reports.exports.report_json import fact_entry
 from tests.lab.truth.forms import LOGS, Form, unpack

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report.incident.model.configuration import ConfiguredResource
+from ha_report.cluster.model.configuration import ConfiguredResource
 from parsers.configuration import cib_configuration, crm
 from parsers.configuration import pcs as configure_pcs
 from parsers.configuration import text as configure

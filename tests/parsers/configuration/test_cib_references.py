@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.model.core import NodeState
+from ha_report.cluster.model.core import NodeState
 from ha_report.placement.cib.elements import child
 from parsers.configuration import cib_configuration, cib_snapshot, cib_tree
 from parsers.text import xml_tree

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report.incident.model.core import FailCount, NodeState
+from ha_report.cluster.model.core import FailCount, NodeState
 from parsers.configuration import cib_snapshot
 from parsers.text import xml_tree
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.core import Source
 from parsers.configuration import text as configure
 
 

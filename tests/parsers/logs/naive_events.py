@@ -1,6 +1,6 @@
 """The rows of a parsed log, which holds them by column."""
 
-from ha_report.incident.model.core import Event
+from ha_report.cluster.model.core import Event
 
 
 def naive_events(log):

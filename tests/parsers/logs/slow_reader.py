@@ -9,8 +9,8 @@ import sys
 from pathlib import Path
 from typing import NamedTuple
 
+from ha_report.cluster.model.core import Source
 from ha_report.files.compression import open_decompressed
-from ha_report.incident.model.core import Source
 from ha_report.knowledge.base import patterns
 from parsers.logs.formats import FORMATS
 from parsers.logs.line_headers import UNKNOWN, header_of, parse_stamp

@@ -4,7 +4,7 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.incident.model.core import InputFile
+from ha_report.cluster.model.core import InputFile
 from parsers.logs import event_limit
 from parsers.logs.event_limit import dropped_event_notes, trim_events
 from parsers.logs.log_file import read_log

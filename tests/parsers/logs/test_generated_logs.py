@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.model.core import InputFile
+from ha_report.cluster.model.core import InputFile
 from parsers.logs.convert_to_utc import clues_of
 from parsers.logs.log_file import read_log
 from parsers.logs.message_matching import pattern_table

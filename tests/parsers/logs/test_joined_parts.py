@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.model.core import InputFile
+from ha_report.cluster.model.core import InputFile
 from parsers.logs.event_limit import trim_events
 from parsers.logs.log_file import read_blocks, read_log
 from parsers.logs.parallel import Log, join, read_logs

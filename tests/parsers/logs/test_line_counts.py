@@ -7,7 +7,7 @@ from itertools import pairwise
 
 import pytest
 
-from ha_report.incident.incident import ALL_TIMES, Window
+from ha_report.cluster.cluster_data import ALL_TIMES, Window
 from parsers.logs import window
 from parsers.logs.line_counts import SMALL_LOG_BYTES
 from parsers.read import ReadOptions, read

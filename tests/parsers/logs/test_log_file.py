@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.model.core import InputFile
+from ha_report.cluster.model.core import InputFile
 from parsers.logs.log_file import read_log
 from parsers.logs.parsed_log import ParsedLog
 from tests.parsers.logs.naive_events import naive_events

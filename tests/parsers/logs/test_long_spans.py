@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.times import utc
-from tests.support.incidents import incident_of, set_date
+from tests.support.cluster_data import incident_of, set_date
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.model.core import InputFile
+from ha_report.cluster.model.core import InputFile
 from ha_report.knowledge.model import Pattern
 from parsers.logs.log_file import read_blocks
 from parsers.logs.message_matching import MessageMatcher, anchors_of, pattern_table

@@ -7,7 +7,7 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.incident.model.core import InputFile
+from ha_report.cluster.model.core import InputFile
 from parsers.logs import log_file, parallel
 from parsers.logs.parallel import Log, read_logs
 from parsers.logs.timestamps_and_year_rollover import LineTime

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from ha_report.times import microseconds
-from tests.support.incidents import diagnosed, incident_of
+from tests.support.cluster_data import diagnosed, incident_of
 
 RESULT = "notice: Result of start operation for shop on {}: error"
 LOCAL = "2026-09-14T03:21:{:02}+00:00 localhost {}\n".format

@@ -6,9 +6,9 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 
-from ha_report.incident.incident import Window
-from ha_report.incident.model.core import OUTSIDE_WINDOW
-from ha_report.incident.time_tolerances import AROUND_WINDOW
+from ha_report.cluster.cluster_data import Window
+from ha_report.cluster.model.core import OUTSIDE_WINDOW
+from ha_report.cluster.time_tolerances import AROUND_WINDOW
 from parsers.logs.rotated_logs import LogHead, logs_outside
 from parsers.logs.window import ReadWindow
 from parsers.read import ReadOptions, read

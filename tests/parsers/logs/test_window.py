@@ -7,7 +7,7 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from dateutil import tz
 
-from ha_report.incident.incident import Window
+from ha_report.cluster.cluster_data import Window
 from parsers.logs import window
 from parsers.logs.window import ReadWindow, count_lines_before, find_section
 from parsers.read import ReadOptions, read

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report.incident.model.configuration import Link, Member
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.configuration import Link, Member
+from ha_report.cluster.model.core import Source
 from parsers.membership import cluster_conf, reader
 from parsers.text import xml_tree
 from tests.support.outside import outside_files

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report.incident.model.configuration import Version
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.configuration import Version
+from ha_report.cluster.model.core import Source
 from parsers.membership import versions
 
 ROWS = (*versions.PACKAGES, *versions.PROGRAMS)

@@ -1,6 +1,6 @@
 """Pattern rows prove themselves: each has a real example, matches it, and no other row does."""
 
-from ha_report.incident.model.core import Event
+from ha_report.cluster.model.core import Event
 from ha_report.knowledge.base import patterns
 from tests.support.each_row import for_each
 

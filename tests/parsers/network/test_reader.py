@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report.incident.model.configuration import Address, Interface, Neighbour, Route
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.configuration import Address, Interface, Neighbour, Route
+from ha_report.cluster.model.core import Source
 from parsers.network import reader
 from parsers.network.ifconfig import prefix_of
 from parsers.recognise import text_format

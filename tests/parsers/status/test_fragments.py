@@ -4,7 +4,7 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 
-from ha_report.incident.model.core import ResourceState
+from ha_report.cluster.model.core import ResourceState
 from parsers.status.failed_actions import read_failure
 from parsers.status.operation_results import is_failure, status_text
 from parsers.status.pasted_lines import has_control_characters, restore_lines

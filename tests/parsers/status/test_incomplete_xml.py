@@ -4,7 +4,7 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.incident.model.core import FailCount
+from ha_report.cluster.model.core import FailCount
 from parsers.documents import read_document
 
 

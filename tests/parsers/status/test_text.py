@@ -4,7 +4,7 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 
-from ha_report.incident.model.core import FailCount, NodeState
+from ha_report.cluster.model.core import FailCount, NodeState
 from parsers.status.recognise import has_hints, has_status_lines, looks_like_status
 from parsers.status.text import read
 from tests.support.outside import LISTED

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.nodes.node_system import system_of
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.reading import read_incident
 from tests.parsers.system.node_files import CLUSTER
 

@@ -2,9 +2,9 @@
 
 import pytest
 
+from ha_report.cluster.model.core import InputFile
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.errors import NothingToRead
-from ha_report.incident.model.core import InputFile
-from ha_report.incident.nodes.node_system import system_of
 from ha_report.reading import read_incident
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parallel import join

@@ -4,9 +4,9 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.diagnosis.investigation.probes.service_config import line_number_text
-from ha_report.incident.nodes.node_differences import differences_of
-from ha_report.incident.nodes.node_system import denials_near
+from ha_report.cluster.nodes.node_differences import differences_of
+from ha_report.cluster.nodes.node_system import denials_near
+from ha_report.diagnosis.probes.service_config import line_number_text
 from parsers.bundle_layouts import LAYOUTS, kind_of_section
 from parsers.documents import read_document
 from parsers.readers_by_format import SYSTEM_READERS

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, Prompt, parse_any_prompt
+from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, Prompt, parse_any_prompt
 
 
 @pytest.mark.parametrize(

@@ -1,8 +1,8 @@
 from dataclasses import replace
 
-from ha_report.incident.incident import FileFacts
-from ha_report.incident.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
-from ha_report.incident.model.core import Source
+from ha_report.cluster.cluster_data import FileFacts
+from ha_report.cluster.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
+from ha_report.cluster.model.core import Source
 from reports.content.configuration_table import settings_of
 from tests.reports.incidents import incident
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ha_report.incident.lines.quotes import CONTEXT_LINES
-from ha_report.incident.model.core import Evidence, InputFile
+from ha_report.cluster.model.core import Evidence, InputFile
+from ha_report.logs.lines.quotes import CONTEXT_LINES
 from reports.content.context_lines import (
     LONGEST_NEIGHBOUR,
     ContextReader,

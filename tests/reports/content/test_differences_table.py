@@ -1,10 +1,10 @@
 """The table of differences between the nodes labels each kind of row."""
 
-from ha_report.incident.nodes.node_differences import differences_of
+from ha_report.cluster.nodes.node_differences import differences_of
 from reports.content.differences_table import differences_table
-from tests.diagnosis.investigation.two_nodes import PACKAGES, paths
-from tests.incident.excerpts import start
-from tests.support.incidents import incident_of
+from tests.diagnosis.causes.two_nodes import PACKAGES, paths
+from tests.support.cluster_data import incident_of
+from tests.support.excerpts import start
 
 # The text of each file on red, and what is replaced in it on blue.
 FILES = {

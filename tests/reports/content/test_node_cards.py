@@ -1,4 +1,4 @@
-from ha_report.incident.model.core import FailCount, NodeState, ResourceState, Snapshot, Source
+from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot, Source
 from reports.content.build_report import build_report
 from reports.content.node_cards import node_cards
 from reports.summary.build_summary import group_failures

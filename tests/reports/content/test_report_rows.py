@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot
 from ha_report.errors import UserError
-from ha_report.incident.model.core import FailCount, NodeState, ResourceState, Snapshot
 from reports.content.event_importance import by_column, event_table
 from reports.content.excerpts import excerpt_of, important_step_indexes
 from reports.content.node_cards import counts_by_node, counts_by_resource, last_status_files, node_cards

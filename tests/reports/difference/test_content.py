@@ -2,9 +2,9 @@
 
 import pytest
 
-from ha_report.incident.incident import FileFacts
-from ha_report.incident.model.configuration import Configuration, ConfiguredResource, Version, VersionFacts
-from ha_report.incident.model.core import ClusterFacts, FailCount, NodeState, ResourceState, Source
+from ha_report.cluster.cluster_data import FileFacts
+from ha_report.cluster.model.configuration import Configuration, ConfiguredResource, Version, VersionFacts
+from ha_report.cluster.model.core import ClusterFacts, FailCount, NodeState, ResourceState, Source
 from reports.difference import outputs
 from reports.difference.compare import ChangedValue, compare
 from tests.reports.incidents import NO_ROUTE, VERSION, incident

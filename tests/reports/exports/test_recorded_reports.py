@@ -16,7 +16,7 @@ from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.masking.mask import Mask
 from reports.content.build_report import build_report
 from reports.exports import report_json
-from tests.support.incidents import DATA, copied, incident_of
+from tests.support.cluster_data import DATA, copied, incident_of
 from tests.support.paths import ROOT
 from tests.support.plain_values import LEFT_OUT, plain
 

@@ -2,8 +2,8 @@
 
 from ha_report.diagnosis.engine import findings_of
 from reports.exports.report_json import document_without_events
-from tests.incident.outputs_agree import full_report
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
+from tests.support.outputs_agree import full_report
 
 
 def test_the_reason_of_an_unknown_agent_has_no_speaker(tmp_path):

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
+from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from reports.content.build_report import build_report
 from reports.html.page import MAX_FINDINGS, findings_below, render
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, incident, log, nic_none, of_rule

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.incident.model.core import InputFile, Source
+from ha_report.cluster.model.core import InputFile, Source
 from reports.content.build_report import build_report
 from reports.content.report_data import ConfigurationRow
 from reports.html.markup import breakable, highlight_words, message_html, prose, time_element

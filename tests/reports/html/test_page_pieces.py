@@ -6,7 +6,7 @@ from datetime import timedelta, timezone
 
 import pytest
 
-from ha_report.incident.model.core import Source
+from ha_report.cluster.model.core import Source
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from reports.content.build_report import build_report

@@ -5,8 +5,8 @@ import json
 import jsonschema
 import pytest
 
-from ha_report.incident.model.core import Source
-from ha_report.incident.results.placement_answers import (
+from ha_report.cluster.model.core import Source
+from ha_report.results.placement_answers import (
     AnswerReason,
     CibStatement,
     ClusterAnswers,

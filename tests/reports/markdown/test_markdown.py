@@ -5,8 +5,8 @@ from collections import Counter
 import pytest
 
 from ha_report import demo
+from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.engine import findings_of
-from ha_report.incident.model.core import Evidence
 from ha_report.reading import read_incident
 from reports.content.build_report import build_report
 from reports.markdown.escaping import code, code_in_cell, escaped, row

@@ -6,10 +6,10 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.history.time_bounds import at
-from ha_report.incident.wording.statements import describe_end
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.time_bounds import at
 from ha_report.translation import Phrase
+from ha_report.wording.statements import describe_end
 from reports.findings.labelled_parts import short_title
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, report_of, result

@@ -6,9 +6,9 @@ from collections import defaultdict
 import pytest
 
 from ha_report import demo
-from ha_report.incident.history.time_bounds import Bounds
-from ha_report.incident.results.finding import Aspect, Basis, Claim, Part
-from ha_report.incident.wording.times import for_how_long
+from ha_report.history.time_bounds import Bounds
+from ha_report.results.finding import Aspect, Basis, Claim, Part
+from ha_report.wording.times import for_how_long
 from reports.content.build_report import build_report
 from reports.postmortem.as_markdown import render
 from reports.postmortem.blocks import MAX_ITEMS, bullets

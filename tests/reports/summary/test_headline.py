@@ -2,10 +2,10 @@ import dataclasses
 
 import pytest
 
-from ha_report.incident.incident import FileFacts
-from ha_report.incident.model.configuration import Configuration, ConfiguredResource
-from ha_report.incident.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
-from ha_report.incident.results.finding import Claim, Depth, Topic
+from ha_report.cluster.cluster_data import FileFacts
+from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
+from ha_report.cluster.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
+from ha_report.results.finding import Claim, Depth, Topic
 from reports.content.build_report import build_report
 from reports.terminal import full_view
 from tests.reports.incidents import (
@@ -20,7 +20,7 @@ from tests.reports.incidents import (
     quiet,
     repeating,
 )
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 
 def verdict(incident_, *findings):

@@ -4,15 +4,15 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.incident.history.final_status import Members, NodeOutage
-from ha_report.incident.history.service_state import Outage, ServiceState
-from ha_report.incident.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot
-from ha_report.incident.results.finding import Claim, Depth
+from ha_report.cluster.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot
+from ha_report.history.final_status import Members, NodeOutage
+from ha_report.history.service_state import Outage, ServiceState
+from ha_report.results.finding import Claim, Depth
 from reports.content.build_report import build_report
 from reports.summary.healthy_headline import coverage_sentences, fail_count_sentences, healthy_verdict
 from reports.summary.state_lines import state_lines_of
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, event, incident, nic_none, of_rule, result
-from tests.support.incidents import incident_of
+from tests.support.cluster_data import incident_of
 
 CALM = ServiceState(None, has_status=True, members=Members(2, 2), resources=1, resources_running=1,
                     outages=(), disabled=(), recoveries=())  # fmt: skip

@@ -7,10 +7,10 @@ import re
 
 import pytest
 
-from ha_report.incident.history.final_status import Members, NodeOutage
-from ha_report.incident.history.service_state import Outage, ServiceState
-from ha_report.incident.model.core import FailCount, NodeState, ResourceState, Snapshot
-from ha_report.incident.wording.times import duration_text
+from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot
+from ha_report.history.final_status import Members, NodeOutage
+from ha_report.history.service_state import Outage, ServiceState
+from ha_report.wording.times import duration_text
 from reports.content.build_report import build_report
 from reports.html.page import render
 from reports.markdown import ticket

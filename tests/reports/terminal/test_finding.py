@@ -5,9 +5,9 @@ import subprocess
 
 import pytest
 
+from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.advice import Command
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.results.finding import Aspect, Part
+from ha_report.results.finding import Aspect, Part
 from reports.content.build_report import build_report
 from reports.terminal import brief_view, full_view
 from reports.terminal.style import Terminal, display_width

@@ -1,7 +1,7 @@
 import re
 import unicodedata
 
-from ha_report.incident.model.core import FailCount, NodeState
+from ha_report.cluster.model.core import FailCount, NodeState
 from reports.content.build_report import build_for_terminal, build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH

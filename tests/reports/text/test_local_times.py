@@ -7,8 +7,8 @@ from datetime import timedelta, timezone
 
 import pytest
 
-from ha_report.incident.wording.phrases import format_date_time, format_time
 from ha_report.translation import Phrase, with_words
+from ha_report.wording.phrases import format_date_time, format_time
 from reports.content.build_report import build_report
 from reports.exports import report_json
 from reports.html.markup import phrase

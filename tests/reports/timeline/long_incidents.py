@@ -2,7 +2,7 @@
 
 from datetime import datetime, timezone
 
-from ha_report.incident.model.core import FailedOperation, NodeState, ResourceState, Source
+from ha_report.cluster.model.core import FailedOperation, NodeState, ResourceState, Source
 from tests.reports.incidents import BEGIN_US, event, incident, log, result
 
 DAY = 86_400

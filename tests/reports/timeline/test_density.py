@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from ha_report.incident.model.core import InputFile
+from ha_report.cluster.model.core import InputFile
 from reports.content.build_report import build_report
 from reports.html.page import render
 from reports.timeline import density as density_module

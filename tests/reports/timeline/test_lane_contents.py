@@ -4,8 +4,8 @@ from datetime import timedelta
 
 import pytest
 
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.model.core import NodeState, ResourceState, Source
+from ha_report.cluster.model.core import NodeState, ResourceState, Source
+from ha_report.history.periods import history_of
 from reports.content.report_data import Bar, Mark
 from reports.timeline.affected_lanes import with_members
 from reports.timeline.build_timeline import merge_bars

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.model.core import Evidence
+from ha_report.cluster.model.core import Evidence
 from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.markdown import mermaid_gantt
 from reports.text.language import ENGLISH

@@ -1,8 +1,8 @@
 import pytest
 
-from ha_report.incident.incident import FileFacts
-from ha_report.incident.model.configuration import Configuration, ConfiguredResource
-from ha_report.incident.model.core import InputFile, NodeState, ResourceState, Snapshot, Source
+from ha_report.cluster.cluster_data import FileFacts
+from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
+from ha_report.cluster.model.core import InputFile, NodeState, ResourceState, Snapshot, Source
 from tests.reports.incidents import (
     BEGIN,
     BEGIN_US,

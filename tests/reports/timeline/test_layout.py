@@ -3,13 +3,13 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
+from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from reports.content.build_report import build_report
 from reports.content.report_data import Bar, Lane, Mark
 from reports.html.page import render
 from reports.timeline.layout import TimelineLayout, duration_text, ticks
 from reports.timeline.marks import MARK_PRIORITY
-from tests.incident.facts.fact_references import NO_FACTS
+from tests.facts.fact_references import NO_FACTS
 from tests.reports.incidents import (
     BEGIN,
     BEGIN_US,

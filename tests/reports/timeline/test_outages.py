@@ -3,9 +3,9 @@ from dataclasses import replace
 
 import pytest
 
-from ha_report.incident.incident import FileFacts
-from ha_report.incident.model.configuration import Configuration, ConfiguredResource
-from ha_report.incident.model.core import NodeState, ResourceState, Snapshot, Source
+from ha_report.cluster.cluster_data import FileFacts
+from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
+from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot, Source
 from reports.content.build_report import build_report
 from reports.html.page import render
 from tests.reports.incidents import BEGIN_US, FAILED_START, VERSION, event, incident, result

@@ -1,6 +1,6 @@
 from datetime import timedelta
 
-from ha_report.incident.model.core import NodeState
+from ha_report.cluster.model.core import NodeState
 from reports.content.build_report import build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH

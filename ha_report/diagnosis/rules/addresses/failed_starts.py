@@ -7,10 +7,22 @@ Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-a
 from collections.abc import Iterator, Mapping
 from functools import partial
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.ip_addresses import (
+    address_resources,
+    interfaces_in_segment,
+    monitor_found_stopped,
+    needs_route,
+    segment_of,
+)
+from ha_report.cluster.config.lookups import known_nodes, resource_of
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import OcfRc, Source
+from ha_report.cluster.operations.failure_wording import failure_nodes_phrase, failure_title
+from ha_report.cluster.operations.folded_failures import failures as all_failures
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import agent_log, journal, networking, set_parameter, show_configuration
-from ha_report.diagnosis.findings.fact_sentences import fact_parts
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
-from ha_report.diagnosis.investigation.address_attempts import (
+from ha_report.diagnosis.causes.address_attempts import (
     FINDIF_FAILED,
     NO_ROUTE,
     ROUTE_FAULT_KINDS,
@@ -20,33 +32,21 @@ from ha_report.diagnosis.investigation.address_attempts import (
     may_be_findif,
     start_without_nic,
 )
-from ha_report.diagnosis.investigation.probes.can_start import start_faults
-from ha_report.diagnosis.investigation.probes.inquiry import Fault
-from ha_report.diagnosis.investigation.probes.interfaces import (
+from ha_report.diagnosis.findings.fact_sentences import fact_parts
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.probes.can_start import start_faults
+from ha_report.diagnosis.probes.inquiry import Fault
+from ha_report.diagnosis.probes.interfaces import (
     connected_route_command,
     rename_or_unset_nic_steps,
     step_to_add_interface,
 )
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.ip_addresses import (
-    address_resources,
-    interfaces_in_segment,
-    monitor_found_stopped,
-    needs_route,
-    segment_of,
-)
-from ha_report.incident.cluster_config.lookups import known_nodes, resource_of
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import OcfRc, Source
-from ha_report.incident.operations.failure_wording import failure_nodes_phrase, failure_title
-from ha_report.incident.operations.folded_failures import failures as all_failures
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.wording.phrases import listed
+from ha_report.facts.of_failures import failed_facts
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 
 def _evidence(

@@ -6,20 +6,14 @@ Sources: `run_send_arp()` and `run_send_ua()` of heartbeat/IPaddr2, resource-age
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import networking, reprobe_command, set_parameter, watch
-from ha_report.diagnosis.advice.symptom_steps import expand_steps
-from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.ip_addresses import address_resources
-from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.grouping import grouped
-from ha_report.incident.history.run_intervals import next_start
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.model.configuration import Address, ConfiguredResource, Interface
-from ha_report.incident.model.core import Event, Snapshot, Source, base_name
-from ha_report.incident.nodes.node_network import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.ip_addresses import address_resources
+from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.configuration import Address, ConfiguredResource, Interface
+from ha_report.cluster.model.core import Event, Snapshot, Source, base_name
+from ha_report.cluster.nodes.node_network import (
     Ip,
     NodeNetwork,
     are_gathered_together,
@@ -28,12 +22,18 @@ from ha_report.incident.nodes.node_network import (
     last_networks,
     networks_of,
 )
-from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.time_tolerances import SETTLED
-from ha_report.incident.wording.phrases import listed
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.diagnosis.advice import networking, reprobe_command, set_parameter, watch
+from ha_report.diagnosis.advice.symptom_steps import expand_steps
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.run_intervals import next_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _NOT_ANNOUNCED = lazy_compile(
     r"Could not send (?P<what>gratuitous arps|ICMPv6 Unsolicited Neighbor Advertisements): rc=(?P<rc>\d+)"

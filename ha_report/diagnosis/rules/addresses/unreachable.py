@@ -3,18 +3,18 @@
 from collections import Counter
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.ip_addresses import address_resources
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.configuration import Address, NetworkFacts, Ping
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, last_networks, network_of
 from ha_report.diagnosis.advice import networking, set_parameter
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.ip_addresses import address_resources
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import Address, NetworkFacts, Ping
-from ha_report.incident.model.core import Evidence, Source
-from ha_report.incident.nodes.node_network import base_interface_name, ip_of, last_networks, network_of
-from ha_report.incident.results.finding import Finding
-from ha_report.incident.wording.phrases import listed, plural
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY, POSSIBLE
+from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed, plural
 
 _HOST_PREFIX_LENGTH = {4: 32, 6: 128}  # the prefix of an address that is routed to the node
 _USUAL_INTERVAL_S = 1.0  # of ping, if it is not known

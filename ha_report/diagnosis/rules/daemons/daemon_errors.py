@@ -6,36 +6,36 @@ Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on la
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Evidence, Source, base_name
+from ha_report.cluster.nodes.partitions import partitions
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.found_running import found_running
+from ha_report.cluster.time_order import is_after
+from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
+from ha_report.diagnosis.causes.deciding_line import concurrent_error
+from ha_report.diagnosis.causes.network_cards import card_fault
+from ha_report.diagnosis.causes.pasted_lines import named_resources
+from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.findings.fact_sentences import end_parts
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import online_clause
-from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
-from ha_report.diagnosis.investigation.deciding_line import concurrent_error
-from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.investigation.pasted_lines import named_resources
-from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.facts.of_nodes import absent_facts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.of_nodes import absent_facts
-from ha_report.incident.history.absences import absence_at
-from ha_report.incident.history.later_recovery import end_of_set_up, is_during_set_up
-from ha_report.incident.history.remaining_effects import membership_after, rejoined_after_boot
-from ha_report.incident.history.time_bounds import is_later
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Evidence, Source, base_name
-from ha_report.incident.nodes.partitions import partitions
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.operations.found_running import found_running
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
-from ha_report.incident.time_order import is_after
-from ha_report.incident.troubles import from_failures
-from ha_report.incident.troubles.model import TroubleKind
+from ha_report.history.absences import absence_at
+from ha_report.history.later_recovery import end_of_set_up, is_during_set_up
+from ha_report.history.remaining_effects import membership_after, rejoined_after_boot
+from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
+from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
+from ha_report.troubles.model import TroubleKind
 
 _MAX_QUOTED = 4  # lines of each problem
 _MEMBERSHIP_DAEMONS = ("corosync", "pacemakerd", "heartbeat")  # a node is a member only while these run

@@ -8,33 +8,33 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.event_lookups import distinct_events, events_of, has_time, logged_during, quotes
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event, base_name
+from ha_report.cluster.nodes.daemon_deaths import COROSYNC, daemon_deaths, departures_caused_by, outage_of_daemon
+from ha_report.cluster.operations.folded_failures import result_lines
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
+from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.findings.from_failures import merge_evidence
-from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.episodes import episodes
+from ha_report.facts.model import FactKind
+from ha_report.facts.of_daemons import death_facts
+from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.event_lookups import distinct_events, events_of, has_time, logged_during, quotes
-from ha_report.incident.facts.all_facts import facts_during
-from ha_report.incident.facts.episodes import episodes
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.facts.of_daemons import death_facts
-from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.grouping import grouped
-from ha_report.incident.history.remaining_effects import rejoined_after_boot
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event, base_name
-from ha_report.incident.nodes.daemon_deaths import COROSYNC, daemon_deaths, departures_caused_by, outage_of_daemon
-from ha_report.incident.operations.folded_failures import result_lines
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.wording.phrases import listed
+from ha_report.history.remaining_effects import rejoined_after_boot
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER_DAEMONS
+from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _EXECUTORS = ("pacemaker-execd", "lrmd")
 _NO_EXECUTOR_STATUSES = (

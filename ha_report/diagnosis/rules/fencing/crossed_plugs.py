@@ -2,19 +2,19 @@
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import parameters_of, resource_of
+from ha_report.cluster.event_lookups import events_of, has_time_and_node, logged_during, quotes
+from ha_report.cluster.model.timed_event import NodeEvent
+from ha_report.cluster.nodes.departures import Departure
+from ha_report.cluster.nodes.fence_devices import fence_devices, host_map
+from ha_report.cluster.nodes.fencing import fencing_succeeded
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.lookups import parameters_of, resource_of
-from ha_report.incident.event_lookups import events_of, has_time_and_node, logged_during, quotes
-from ha_report.incident.facts.episodes import episodes, reset_span
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.timed_event import NodeEvent
-from ha_report.incident.nodes.departures import Departure
-from ha_report.incident.nodes.fence_devices import fence_devices, host_map
-from ha_report.incident.nodes.fencing import fencing_succeeded
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.facts.episodes import episodes, reset_span
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -5,25 +5,25 @@ With fencing levels, the cluster tries several devices in turn.
 
 from typing import NamedTuple
 
-from ha_report.diagnosis.rules.fencing.fence_device_failures import device_error, has_device_error, test_only_agent_type
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type
-from ha_report.incident.event_lookups import END_OF_TIME, logged_during, time_or_end
-from ha_report.incident.facts.episodes import failure_of_fencing
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.fence_devices import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_of, agent_type
+from ha_report.cluster.event_lookups import END_OF_TIME, logged_during, time_or_end
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.nodes.fence_devices import (
     agent_or_device_of,
     device_for,
     device_has_worked,
     fence_agent_messages_of,
 )
-from ha_report.incident.nodes.fencing import Fencing
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.troubles import from_failures
-from ha_report.incident.troubles.model import Trouble
+from ha_report.cluster.nodes.fencing import Fencing
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.model import Failure
+from ha_report.diagnosis.rules.fencing.fence_device_failures import device_error, has_device_error, test_only_agent_type
+from ha_report.facts.episodes import failure_of_fencing
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
+from ha_report.troubles.model import Trouble
 
 _TIMED_OUT = lazy_compile(r"(?i)timed? ?out|timer expired")
 # Messages of the fencer that say no more than that the fencing failed.

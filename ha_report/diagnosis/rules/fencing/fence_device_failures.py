@@ -6,28 +6,13 @@ Also extracts a device's error message, and provides the steps to repair it.
 from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import partial
 
-from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
-from ha_report.diagnosis.advice import fence_devices as of_devices
-from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
-from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline
-from ha_report.diagnosis.findings.from_cause import investigate_draft
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
-from ha_report.diagnosis.findings.remedy import FindingFrame
-from ha_report.diagnosis.investigation.symptom_search import symptom_for
-from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, cman_relay_steps
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.changes.earlier_settings import parameters_at
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type
-from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
-from ha_report.incident.facts.all_facts import facts_during, facts_of_node
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.facts.of_daemons import corosync_stop_before
-from ha_report.incident.history.last_state import resource_location
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.message_clarity import clearest_message
-from ha_report.incident.model.core import Event, OcfRc, Source
-from ha_report.incident.nodes.boots import has_booted_since
-from ha_report.incident.nodes.fence_devices import (
+from ha_report.cluster.changes.earlier_settings import parameters_at
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_of, agent_type
+from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
+from ha_report.cluster.model.core import Event, OcfRc, Source
+from ha_report.cluster.nodes.boots import has_booted_since
+from ha_report.cluster.nodes.fence_devices import (
     TEST_ONLY_AGENTS,
     agent_or_device_of,
     fence_agent_messages,
@@ -36,16 +21,31 @@ from ha_report.incident.nodes.fence_devices import (
     fence_devices,
     results_after,
 )
-from ha_report.incident.nodes.fencing import fencing_succeeded, fencings
-from ha_report.incident.operations.failure_wording import return_code_text
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Basis, Claim, Finding, Part
-from ha_report.incident.troubles import from_failures
-from ha_report.incident.troubles.model import Trouble
+from ha_report.cluster.nodes.fencing import fencing_succeeded, fencings
+from ha_report.cluster.operations.failure_wording import return_code_text
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.model import Failure
+from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
+from ha_report.diagnosis.advice import fence_devices as of_devices
+from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
+from ha_report.diagnosis.causes.symptom_search import symptom_for
+from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline
+from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, cman_relay_steps
+from ha_report.facts.all_facts import facts_during, facts_of_node
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_daemons import corosync_stop_before
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.last_state import resource_location
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
+from ha_report.logs.lines.message_clarity import clearest_message
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
+from ha_report.troubles.model import Trouble
 
 _COMMAND_SEARCH_LINES = 12  # lines above an agent's output to search for its command
 _AGENT = lazy_compile(r"\bfence_[a-z]\w+")

@@ -7,6 +7,13 @@ agents/mpath/fence_mpath.py of fence-agents, which remove a node's key from the 
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_of, agent_type
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.nodes.boots import Boot
+from ha_report.cluster.nodes.fence_devices import STORAGE_AGENTS, device_for
+from ha_report.cluster.nodes.fencing import Fencing, fencing_succeeded
 from ha_report.diagnosis.advice import (
     cluster_daemons,
     fencing_history,
@@ -19,18 +26,11 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.episodes import fact_of_boot
-from ha_report.incident.facts.of_daemons import FencingNotice, notice_facts
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.boots import Boot
-from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
-from ha_report.incident.nodes.fencing import Fencing, fencing_succeeded
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
+from ha_report.facts.episodes import fact_of_boot
+from ha_report.facts.of_daemons import FencingNotice, notice_facts
+from ha_report.history.last_state import is_node_up
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
+from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

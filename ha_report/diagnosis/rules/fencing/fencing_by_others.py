@@ -6,17 +6,17 @@ handler: the shell answers 126 for a program that cannot be run, and 127 for one
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.nodes.fencing import Fencing
 from ha_report.diagnosis.advice import fence_devices_now, fencing_history, storage
-from ha_report.incident.cluster_config.lookups import known_nodes
-from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.fencing import Fencing
-from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 CMAN_RELAY_AGENT = "fence_pcmk"  # the agent with which cman asks Pacemaker to fence
 _EXIT_NOT_FOUND = "127"

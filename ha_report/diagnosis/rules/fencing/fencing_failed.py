@@ -5,6 +5,13 @@ Sources: daemons/fenced of Pacemaker 1.1 to 3.0, stonithd of 1.0, fence-agents' 
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_of, agent_type, fencing_option
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.nodes.fence_devices import agent_or_device_of, device_has_worked
+from ha_report.cluster.nodes.fencing import Fencing, fencings
+from ha_report.cluster.operations.folded_failures import failures, result_lines
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import (
     add_fence_devices,
     allow_more_time,
@@ -46,30 +53,23 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     targets_unknown_node,
     unknown_node_finding,
 )
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type, fencing_option
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.all_facts import facts_during
-from ha_report.incident.facts.episodes import (
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.episodes import (
     episodes,
     fact_of_fencing,
     failure_of_fencing,
     fencing_wait_end_us,
     lasting_absence,
 )
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.history.absences import Onset, absence_at
-from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.fence_devices import agent_or_device_of, device_has_worked
-from ha_report.incident.nodes.fencing import Fencing, fencings
-from ha_report.incident.operations.folded_failures import failures, result_lines
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
-from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import describe_start
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_failures import failed_facts
+from ha_report.history.absences import Onset, absence_at
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, finding_rank
+from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import describe_start
 
 # Agents for a first fencing level that is expected to fail, unless a crash dump is being saved or a heuristic passes.
 _AGENTS_EXPECTED_TO_FAIL = ("fence_kdump", "external/kdumpcheck", "fence_heuristics_ping")

@@ -8,6 +8,27 @@ result "No such device" (1.1 to 2.1) or "No fence device" (2.1.3 and later); `re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ha_report.cluster.changes.earlier_settings import was_fencing_off
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import (
+    configurations,
+    is_disabled,
+    known_nodes,
+    property_source,
+    resource_of,
+)
+from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
+from ha_report.cluster.model.core import Event, Evidence, base_name
+from ha_report.cluster.nodes.departures import Departure, departures
+from ha_report.cluster.nodes.fence_devices import (
+    fence_devices,
+    fences_by_watchdog,
+    fencing_is_off,
+    listed_hosts,
+    resources_awaiting_fencing,
+)
+from ha_report.cluster.nodes.fencing import Fencing, fencings
+from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.advice import (
     CHECK_CONFIGURATION,
     add_fence_devices,
@@ -24,44 +45,23 @@ from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.lock_manager import lock_manager_findings
-from ha_report.incident.changes.earlier_settings import was_fencing_off
-from ha_report.incident.cluster_config.lookups import (
-    configurations,
-    is_disabled,
-    known_nodes,
-    property_source,
-    resource_of,
-)
-from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.facts.episodes import episodes, fact_of_fencing, fencing_wait_end_us, lasting_absence
-from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.disabled_periods import DISABLED
-from ha_report.incident.history.last_state import is_disabled_or_unmanaged, stopped_everywhere
-from ha_report.incident.history.periods import history_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import (
+from ha_report.facts.episodes import episodes, fact_of_fencing, fencing_wait_end_us, lasting_absence
+from ha_report.history.absences import Onset
+from ha_report.history.disabled_periods import DISABLED
+from ha_report.history.last_state import is_disabled_or_unmanaged, stopped_everywhere
+from ha_report.history.periods import history_of
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import (
     pcs_no_device_warning,
     status_line_of,
     status_lines_with_marks,
     unclean_nodes,
 )
-from ha_report.incident.model.core import Event, Evidence, base_name
-from ha_report.incident.nodes.departures import Departure, departures
-from ha_report.incident.nodes.fence_devices import (
-    fence_devices,
-    fences_by_watchdog,
-    fencing_is_off,
-    listed_hosts,
-    resources_awaiting_fencing,
-)
-from ha_report.incident.nodes.fencing import Fencing, fencings
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import describe_start
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import describe_start
 
 _DEFINITION_LINES = 60  # lines to search for a resource's definition
 _MAX_DEVICES = 3  # devices named in one finding

@@ -6,35 +6,35 @@ a lost node is fenced; the agents clvmd, o2cb and lvmlockd, which need it.
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import (
+    parameters_of,
+    properties_of,
+    property_source,
+)
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Evidence, OcfRc
+from ha_report.cluster.nodes.fence_devices import (
+    fencing_is_off,
+)
+from ha_report.cluster.operations.failure_wording import on_nodes_phrase
+from ha_report.cluster.operations.folded_failures import failures, result_lines
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import (
     storage,
     turn_on_fencing,
     watch,
 )
+from ha_report.diagnosis.causes.daemon_problems import daemon_problems
+from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
-from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
-from ha_report.incident.cluster_config.lookups import (
-    parameters_of,
-    properties_of,
-    property_source,
-)
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Evidence, OcfRc
-from ha_report.incident.nodes.fence_devices import (
-    fencing_is_off,
-)
-from ha_report.incident.operations.failure_wording import on_nodes_phrase
-from ha_report.incident.operations.folded_failures import failures, result_lines
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Claim, Finding
-from ha_report.incident.wording.phrases import listed
+from ha_report.facts.of_failures import failed_facts
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.results.finding import Aspect, Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _LOCK_MANAGERS = ("controld",)
 _DLM_CLIENTS = ("clvmd", "o2cb", "lvmlockd")

@@ -5,20 +5,20 @@ Sources: crm_mon(8), --fence-history; sbd(8), SBD_STARTMODE; servant_md() in src
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import sbd_settings
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.configuration import SbdSlot
+from ha_report.cluster.nodes.fencing import Fencing, fencings
+from ha_report.cluster.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, lost_node_steps
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.lookups import sbd_settings
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.episodes import fact_of_fencing, lasting_absence
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.remaining_effects import outside_cluster
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import SbdSlot
-from ha_report.incident.nodes.fencing import Fencing, fencings
-from ha_report.incident.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
+from ha_report.facts.episodes import fact_of_fencing, lasting_absence
+from ha_report.history.last_state import is_node_up
+from ha_report.history.remaining_effects import outside_cluster
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
+from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -6,6 +6,25 @@ migration-threshold.
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.constraint_graph import (
+    DRBD_CONSTRAINT_PREFIX,
+    MINUS_INFINITY,
+    MOVE_CONSTRAINT_PREFIXES,
+    constraints,
+    name_and_parent_names,
+)
+from ha_report.cluster.config.lookups import (
+    is_user_service,
+    parents_of,
+    properties_of,
+    property_source,
+    states_of,
+)
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.configuration import Constraint
+from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
     cleanup,
@@ -27,39 +46,20 @@ from ha_report.diagnosis.reason_chain.obstacles import (
 )
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.lasting_facts import facts_at_end
+from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.constraint_graph import (
-    DRBD_CONSTRAINT_PREFIX,
-    MINUS_INFINITY,
-    MOVE_CONSTRAINT_PREFIXES,
-    constraints,
-    name_and_parent_names,
-)
-from ha_report.incident.cluster_config.lookups import (
-    is_user_service,
-    parents_of,
-    properties_of,
-    property_source,
-    states_of,
-)
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.all_facts import facts_of_resource
-from ha_report.incident.facts.lasting_facts import facts_at_end
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.statuses import statuses
-from ha_report.incident.history.waiting_resources import blocking_roots
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import Constraint
-from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.wording.phrases import listed
+from ha_report.history.statuses import statuses
+from ha_report.history.waiting_resources import blocking_roots
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import links_of
 from ha_report.placement.reasons.without_cib import node_state_sentence
+from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _LONGEST_REASONS = 100  # characters in a headline
 _PROMOTED_ONLY = lazy_compile(r"\b(?:Master|Promoted)\b")

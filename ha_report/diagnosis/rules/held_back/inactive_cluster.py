@@ -6,39 +6,39 @@ Source: votequorum(5) of corosync: wait_for_all, which two_node turns on; `are_w
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import is_user_service, known_nodes, property_source, stack_facts
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, Source
+from ha_report.cluster.nodes.node_views import last_views
+from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.time_order import untimed_first
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.state_clauses import no_quorum_clause, offline_clause, standby_clause
 from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding, stop_all_evidence
-from ha_report.incident.cluster_config.lookups import is_user_service, known_nodes, property_source, stack_facts
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.all_facts import facts_of
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import (
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import (
     current_away_periods,
     has_stopped_cluster,
     is_down_now,
     is_node_up,
     stopped_everywhere,
 )
-from ha_report.incident.history.model import Membership, NodePeriod
-from ha_report.incident.history.remaining_effects import outside_cluster
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.model.configuration import StackFacts
-from ha_report.incident.model.core import CLUSTER_STOPPED, Event, Evidence, Source
-from ha_report.incident.nodes.node_views import last_views
-from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.time_order import untimed_first
-from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.history.model import Membership, NodePeriod
+from ha_report.history.remaining_effects import outside_cluster
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.reasons.reason import Reason, links_of
+from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import abbreviated_list, listed
 
 _MAX_VOTERS = 3  # missing voters named in a title
 _NO_QUORUM_VALUES = ("lost", "non-primary")

@@ -5,22 +5,22 @@ Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under 
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import states_of
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
-from ha_report.incident.cluster_config.lookups import states_of
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.history.disabled_periods import resources_lost_by_rollback
-from ha_report.incident.history.hidden_resources import hidden_resources
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.model.core import PROMOTED, base_name
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Finding
-from ha_report.incident.wording.phrases import listed
+from ha_report.history.disabled_periods import resources_lost_by_rollback
+from ha_report.history.hidden_resources import hidden_resources
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.reasons.without_cib import bans_on
+from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 
 def hidden_resource_findings(incident: Incident) -> Iterator[Finding]:

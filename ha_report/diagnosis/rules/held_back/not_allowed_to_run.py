@@ -5,6 +5,17 @@ Sources: Pacemaker Explained, on target-role, is-managed, maintenance-mode, stan
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.constraint_graph import ConstraintEdge, constraints_on
+from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Evidence, base_name
+from ha_report.cluster.nodes.conflicting_memberships import lacks_quorum_by_split
+from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
+from ha_report.cluster.nodes.ping_attributes import nodes_without_ping
+from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
+from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.advice import (
     constraints_of,
     fence_devices_now,
@@ -44,30 +55,19 @@ from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
 )
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import ticket_and_promotion_findings
 from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_node_findings, unpromotable_replica_findings
-from ha_report.incident.cluster_config.constraint_graph import ConstraintEdge, constraints_on
-from ha_report.incident.cluster_config.lookups import is_user_service
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.grouping import grouped
-from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
-from ha_report.incident.history.waiting_resources import blocking_roots
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import pcs_no_device_warning, status_line_of, unclean_nodes
-from ha_report.incident.model.core import Evidence, base_name
-from ha_report.incident.nodes.conflicting_memberships import lacks_quorum_by_split
-from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
-from ha_report.incident.nodes.ping_attributes import nodes_without_ping
-from ha_report.incident.nodes.unnoticed_failed_starts import unnoticed_failed_starts
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Claim, Depth, Finding, Topic
-from ha_report.incident.wording.phrases import listed
+from ha_report.history.last_state import is_down_now, is_node_up, stopped_everywhere
+from ha_report.history.waiting_resources import blocking_roots
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
+from ha_report.logs.lines.status_lines import pcs_no_device_warning, status_line_of, unclean_nodes
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import without_dependencies
 from ha_report.placement.reasons.without_cib import hidden_banned_resources
+from ha_report.results.finding import Claim, Depth, Finding, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _KINDS_NOT_ABOUT_SCORES = ("starts", "node-lost", "node-lost-for-good")
 

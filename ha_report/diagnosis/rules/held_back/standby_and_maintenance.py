@@ -5,28 +5,28 @@ Sources: Pacemaker Explained, on standby, maintenance-mode and is-managed-defaul
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import FALSE, TRUE, properties_of, property_source
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.configuration import Configuration
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.nodes.unmonitored_services import DeadService, dead_services
+from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
 from ha_report.diagnosis.findings.fact_sentences import ids_of, with_reason
 from ha_report.diagnosis.findings.state_clauses import maintenance_clause, not_started_clause, standby_clause
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
-from ha_report.incident.cluster_config.lookups import FALSE, TRUE, properties_of, property_source
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.all_facts import facts_of_node
-from ha_report.incident.facts.lasting_facts import facts_at_end
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.model.configuration import Configuration
-from ha_report.incident.model.core import Evidence, Source
-from ha_report.incident.nodes.unmonitored_services import DeadService, dead_services
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import describe_state
+from ha_report.facts.all_facts import facts_of_node
+from ha_report.facts.lasting_facts import facts_at_end
+from ha_report.facts.model import FactKind
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import describe_state
 
 
 def standby_findings(incident: Incident) -> Iterator[Finding]:

@@ -2,20 +2,20 @@
 
 from collections.abc import Sequence
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import TRUE, properties_of, property_source
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.advice import watch
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
-from ha_report.incident.cluster_config.lookups import TRUE, properties_of, property_source
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.history.downtime import downtime
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.model.core import Evidence
-from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.history.downtime import downtime
 from ha_report.knowledge.confidence import CERTAIN, Confidence
+from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
+from ha_report.wording.phrases import abbreviated_list, listed
 
 
 def down_since_us(incident: Incident, names: Sequence[str]) -> int | None:

@@ -6,6 +6,22 @@ Sources: Pacemaker Explained, on ticket constraints and promotion scores; crm_ti
 import re
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.constraint_graph import (
+    DRBD_CONSTRAINT_PREFIX,
+    MINUS_INFINITY,
+    constraint_edges,
+    constraints,
+    constraints_on,
+    is_for_promoted_role,
+    name_and_parent_names,
+)
+from ha_report.cluster.config.lookups import configurations, is_promotable, parents_of, primitives_in
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.configuration import Constraint
+from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, ResourceState, base_name
+from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
+from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.state_clauses import (
@@ -18,31 +34,15 @@ from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
 from ha_report.diagnosis.rules.held_back.unfit_spares import is_hana_out_of_sync
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.constraint_graph import (
-    DRBD_CONSTRAINT_PREFIX,
-    MINUS_INFINITY,
-    constraint_edges,
-    constraints,
-    constraints_on,
-    is_for_promoted_role,
-    name_and_parent_names,
-)
-from ha_report.incident.cluster_config.lookups import configurations, is_promotable, parents_of, primitives_in
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.history.last_state import is_down_now
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import unclean_nodes
-from ha_report.incident.model.configuration import Constraint
-from ha_report.incident.model.core import PROMOTED, UNPROMOTED, ResourceState, base_name
-from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.wording.phrases import listed
+from ha_report.history.last_state import is_down_now
 from ha_report.knowledge.confidence import LIKELY
+from ha_report.logs.lines.status_lines import unclean_nodes
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.without_cib import hidden_banned_resources
+from ha_report.results.finding import Claim, Finding
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 

@@ -2,18 +2,18 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import quotes
 from ha_report.diagnosis.advice import show_scores
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains, unintended_outages
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.held_back.bans import finding_on_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.history.last_state import is_down_now, resource_location
-from ha_report.incident.history.waiting_resources import blocking_roots
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.history.last_state import is_down_now, resource_location
+from ha_report.history.waiting_resources import blocking_roots
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib_at_time import latest_evaluation
+from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.translation import Phrase
 
 

@@ -2,21 +2,21 @@
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import properties_of
+from ha_report.cluster.config.service_names import has_hana
+from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.diagnosis.advice import watch_attributes
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, outage_chains
 from ha_report.diagnosis.reason_chain.origins import latest_answers, with_origins
-from ha_report.incident.cluster_config.lookups import properties_of
-from ha_report.incident.cluster_config.service_names import has_hana
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import PROMOTED, base_name
-from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import Reason
+from ha_report.results.finding import Claim, Finding
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 
 def unhealthy_node_findings(incident: Incident) -> Iterator[Finding]:
@@ -61,7 +61,7 @@ def is_hana_out_of_sync(incident: Incident, resource: str) -> bool:
     """Say whether HANA's replication explains the promotion scores of a resource.  Its own rule reports that."""
     if not has_hana(incident):
         return False
-    from ha_report.incident.vendors.hana_replication import prevents_takeover  # noqa: PLC0415 - only for HANA
+    from ha_report.vendors.hana_replication import prevents_takeover  # noqa: PLC0415 - only for HANA
 
     return prevents_takeover(incident, resource)
 

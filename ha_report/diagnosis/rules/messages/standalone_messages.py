@@ -6,38 +6,38 @@ What each kind of message means is in `ha_report/knowledge/data/lone_reports.tom
 import re
 from collections.abc import Iterator, Sequence
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import collected_nodes, configurations
+from ha_report.cluster.event_lookups import cluster_events, events_of, quotes
+from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.nodes.ended_units import is_about_other_unit
+from ha_report.cluster.nodes.fencing import fencing_succeeded
 from ha_report.diagnosis.advice import clear_bans
+from ha_report.diagnosis.causes.pasted_lines import is_at_the_end
+from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.claim_subjects import has_only_notices
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
-from ha_report.diagnosis.investigation.pasted_lines import is_at_the_end
-from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import collected_nodes, configurations
-from ha_report.incident.event_lookups import cluster_events, events_of, quotes
-from ha_report.incident.history.later_recovery import (
+from ha_report.history.later_recovery import (
     cluster_recovered_after,
     end_of_set_up,
     is_about_unnamed_dc,
     is_during_set_up,
     is_node_accounted_for,
 )
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.pasted_text import pasted_text
-from ha_report.incident.model.core import Event, Source
-from ha_report.incident.nodes.ended_units import is_about_other_unit
-from ha_report.incident.nodes.fencing import fencing_succeeded
-from ha_report.incident.results.finding import Finding
-from ha_report.incident.troubles import from_failures
-from ha_report.incident.troubles.model import TroubleKind
-from ha_report.incident.wording.fencing_reasons import reason_for_fencing
-from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.base import event_symptoms
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.knowledge.model import Symptom
+from ha_report.logs.lines.pasted_text import pasted_text
+from ha_report.results.finding import Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
+from ha_report.troubles.model import TroubleKind
+from ha_report.wording.fencing_reasons import reason_for_fencing
+from ha_report.wording.phrases import listed
 
 _MAX_QUOTED = 4
 _PLACEHOLDER_FIELDS = (

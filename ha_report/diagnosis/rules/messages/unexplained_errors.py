@@ -4,39 +4,39 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
+from ha_report.cluster.model.core import Event, Evidence, Source, base_name
+from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent
+from ha_report.cluster.operations.reported_failures import controller_operation_events
+from ha_report.diagnosis.causes.daemon_problems import explains, symptom_of
+from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
+from ha_report.diagnosis.causes.symptom_match import FoundSymptom
+from ha_report.diagnosis.causes.symptom_search import symptom_without_context
 from ha_report.diagnosis.claim_subjects import has_only_notices
 from ha_report.diagnosis.findings.from_cause import also_relevant, investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
-from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
-from ha_report.diagnosis.investigation.pasted_lines import PastedLine, unresolved_lines
-from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
-from ha_report.diagnosis.investigation.symptom_search import symptom_without_context
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
-from ha_report.incident.history.later_recovery import (
+from ha_report.history.later_recovery import (
     cluster_has_worked,
     cluster_recovered_after,
     end_of_set_up,
     is_during_set_up,
 )
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
-from ha_report.incident.lines.message_form import bare_message, is_complaint
-from ha_report.incident.lines.pasted_text import pasted_text
-from ha_report.incident.model.core import Event, Evidence, Source, base_name
-from ha_report.incident.operations.folded_failures import agent_message, failures, lines_of_agent
-from ha_report.incident.operations.reported_failures import controller_operation_events
-from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
-from ha_report.incident.troubles.model import NO_RESOURCE, Trouble, TroubleKind
-from ha_report.incident.wording.phrases import join_escaped_lines, listed
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
+from ha_report.logs.lines.message_clarity import clarity, crashed_script, without_traceback
+from ha_report.logs.lines.message_form import bare_message, is_complaint
+from ha_report.logs.lines.pasted_text import pasted_text
+from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import NO_RESOURCE, Trouble, TroubleKind
+from ha_report.wording.phrases import join_escaped_lines, listed
 
 # Prefixes of the event kinds that other rules handle.
 _HANDLED_KIND_PREFIXES = ("operation-", "action-", "agent-output", "fail-count", "fence", "fencing-result")

@@ -7,14 +7,8 @@ then keep resources away from the node.
 
 from collections.abc import Collection, Iterator
 
-from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
-from ha_report.diagnosis.findings.from_failures import merge_evidence
-from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.investigation.node_causes import token_timeout_parts
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     distinct_events,
     events_of,
@@ -22,10 +16,22 @@ from ha_report.incident.event_lookups import (
     quotes,
     timed_events_of,
 )
-from ha_report.incident.facts.all_facts import facts_of
-from ha_report.incident.facts.episodes import episodes_during
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.facts.network_episodes import (
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.departures import departures
+from ha_report.cluster.nodes.link_status import link_statuses
+from ha_report.cluster.nodes.membership_changes import label_for_node_id, name_if_known, node_names
+from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
+from ha_report.diagnosis.causes.daemon_problems import daemon_problems
+from ha_report.diagnosis.causes.network_cards import card_fault
+from ha_report.diagnosis.causes.node_causes import token_timeout_parts
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.from_failures import merge_evidence
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.episodes import episodes_during
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.network_episodes import (
     Silence,
     is_part_of_departure,
     last_silences,
@@ -33,20 +39,14 @@ from ha_report.incident.facts.network_episodes import (
     outages_after_network_loss,
     planned_moves_off,
 )
-from ha_report.incident.grouping import grouped
-from ha_report.incident.history.last_state import current_away_periods
-from ha_report.incident.history.later_recovery import cluster_recovered_after
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event
-from ha_report.incident.model.timed_event import TimedEvent
-from ha_report.incident.nodes.departures import departures
-from ha_report.incident.nodes.link_status import link_statuses
-from ha_report.incident.nodes.membership_changes import label_for_node_id, name_if_known, node_names
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.last_state import current_away_periods
+from ha_report.history.later_recovery import cluster_recovered_after
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import abbreviated_list, listed
 
 _CANNOT_FORM = "corosync-cannot-form"
 _MONITORING_FAILED = lazy_compile(r"Monitoring of \S+ failed")

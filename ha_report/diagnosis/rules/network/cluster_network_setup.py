@@ -5,21 +5,21 @@ corosync logs nothing of these faults: it only receives no packets.  Source: cor
 
 from collections.abc import Iterator, Mapping
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import machine_facts
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.nodes.conflicting_memberships import separated_nodes
+from ha_report.cluster.nodes.firewall import Packet, probe_firewall
+from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.lookups import machine_facts
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import StackFacts
-from ha_report.incident.model.core import Source
-from ha_report.incident.nodes.conflicting_memberships import separated_nodes
-from ha_report.incident.nodes.firewall import Packet, probe_firewall
-from ha_report.incident.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
-from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.numerals import whole_number
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _DEFAULT_PORT = 5405
 _DEFAULTS = {"mcastport": str(_DEFAULT_PORT), "knet_transport": "udp"}  # the others depend on the version

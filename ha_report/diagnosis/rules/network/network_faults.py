@@ -6,46 +6,46 @@ the ping agent; corosync-qdevice(8), and the flags and votes of corosync-quorumt
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import is_user_service, property_source, stack_facts
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.nodes.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
+from ha_report.cluster.nodes.partitions import Partition, links_lost, partitions
+from ha_report.cluster.nodes.ping_attributes import nodes_without_ping
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, networking, watch_attributes
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
+from ha_report.diagnosis.causes.network_cards import card_fault
+from ha_report.diagnosis.causes.node_causes import WHY_FROZEN, suspect_of_loss, token_timeout_parts
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, state_headline
 from ha_report.diagnosis.findings.from_failures import merge_evidence
-from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.investigation.node_causes import WHY_FROZEN, suspect_of_loss, token_timeout_parts
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.reason_chain.origins import why_no_device_vote
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.network.cluster_links import ethmonitor_findings, link_findings, planned_move_parts
 from ha_report.diagnosis.rules.network.split_brain import frozen_host_sentences, separate_clusters_finding
-from ha_report.incident.cluster_config.lookups import is_user_service, property_source, stack_facts
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
-from ha_report.incident.facts.episodes import episodes
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.facts.network_episodes import (
+from ha_report.facts.all_facts import facts_of, facts_of_resource
+from ha_report.facts.episodes import episodes
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.network_episodes import (
     fact_of_partition,
     links_of_node,
     links_of_split,
     outages_after_network_loss,
     planned_moves_off,
 )
-from ha_report.incident.facts.of_cluster import split_facts
-from ha_report.incident.facts.of_stalls import stall_seconds, stalls_of_split
-from ha_report.incident.grouping import grouped
-from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.last_state import stopped_everywhere
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.model.core import Event, Source
-from ha_report.incident.nodes.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
-from ha_report.incident.nodes.partitions import Partition, links_lost, partitions
-from ha_report.incident.nodes.ping_attributes import nodes_without_ping
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
-from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import describe_start
+from ha_report.facts.of_cluster import split_facts
+from ha_report.facts.of_stalls import stall_seconds, stalls_of_split
+from ha_report.history.absences import Onset
+from ha_report.history.last_state import stopped_everywhere
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import describe_start
 
 
 @rule("network-link-lost", topic=Topic.NETWORK, repeats=True)

@@ -5,6 +5,31 @@ Sources: exec/totemsrp.c and totemknet.c of corosync, heartbeat.c, `crmd_ha_msg_
 
 from collections.abc import Iterator
 
+from ha_report.cluster.changes.earlier_settings import was_fencing_off, was_quorum_ignored
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
+from ha_report.cluster.config.lookups import (
+    agent_of,
+    agent_type,
+    is_user_service,
+    multi_node_resources,
+    parameters_of,
+    property_source,
+)
+from ha_report.cluster.event_lookups import distinct_events, quotes
+from ha_report.cluster.model.core import Event, Source, base_name
+from ha_report.cluster.nodes.conflicting_memberships import (
+    SeparatedNodes,
+    address_in,
+    both_run_resources,
+    is_split_brain,
+    lacks_quorum_by_split,
+    separated_nodes,
+)
+from ha_report.cluster.nodes.fence_devices import fencing_is_off
+from ha_report.cluster.nodes.node_paths import status_of
+from ha_report.cluster.nodes.node_views import last_views
+from ha_report.cluster.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
 from ha_report.diagnosis.advice import (
     COROSYNC_FILES,
     LINKS,
@@ -19,48 +44,23 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
+from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, with_reason
 from ha_report.diagnosis.findings.state_clauses import split_clause
-from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.changes.earlier_settings import was_fencing_off, was_quorum_ignored
-from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
-from ha_report.incident.cluster_config.lookups import (
-    agent_of,
-    agent_type,
-    is_user_service,
-    multi_node_resources,
-    parameters_of,
-    property_source,
-)
-from ha_report.incident.event_lookups import distinct_events, quotes
-from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.facts.network_episodes import fact_of_partition, links_of_split
-from ha_report.incident.facts.of_cluster import reunion_us
-from ha_report.incident.facts.of_stalls import stalls_of_split
-from ha_report.incident.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
-from ha_report.incident.history.run_intervals import concurrent_runs_during
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event, Source, base_name
-from ha_report.incident.nodes.conflicting_memberships import (
-    SeparatedNodes,
-    address_in,
-    both_run_resources,
-    is_split_brain,
-    lacks_quorum_by_split,
-    separated_nodes,
-)
-from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.nodes.node_paths import status_of
-from ha_report.incident.nodes.node_views import last_views
-from ha_report.incident.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
-from ha_report.incident.wording.phrases import abbreviated_list, listed
-from ha_report.incident.wording.statements import describe_start
+from ha_report.facts.all_facts import facts_of, facts_of_resource
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.network_episodes import fact_of_partition, links_of_split
+from ha_report.facts.of_cluster import reunion_us
+from ha_report.facts.of_stalls import stalls_of_split
+from ha_report.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
+from ha_report.history.run_intervals import concurrent_runs_during
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import abbreviated_list, listed
+from ha_report.wording.statements import describe_start
 
 _MAX_NAMED = 3  # resources in a title
 _NETWORK_OR_KEYS = Phrase(

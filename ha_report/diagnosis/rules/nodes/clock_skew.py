@@ -3,21 +3,21 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import collected_nodes
+from ha_report.cluster.event_lookups import distinct_events, events_of, has_time_and_writer, quotes
+from ha_report.cluster.model.configuration import CollectedNode
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.timed_event import WriterEvent
+from ha_report.cluster.nodes.membership_changes import joined_between
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.lookups import collected_nodes
-from ha_report.incident.event_lookups import distinct_events, events_of, has_time_and_writer, quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import CollectedNode
-from ha_report.incident.model.core import Event
-from ha_report.incident.model.timed_event import WriterEvent
-from ha_report.incident.nodes.membership_changes import joined_between
-from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.time_tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
-from ha_report.incident.wording.phrases import plural
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import plural
 
 _MINUTE_S, _HOUR_S = 60, 3600
 _TWO_NODES = 2

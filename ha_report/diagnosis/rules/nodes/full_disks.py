@@ -3,15 +3,15 @@
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import machine_facts
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.configuration import FileSystem
 from ha_report.diagnosis.advice import system, watch
-from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
+from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.lookups import machine_facts
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import FileSystem
-from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.knowledge.confidence import CERTAIN
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
 
 _FULL_PERCENT = 100

@@ -7,28 +7,28 @@ Pacemaker, for processes that survive SIGKILL.
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.core import Event, Evidence, Source
+from ha_report.cluster.nodes.boots import has_booted_since
+from ha_report.cluster.operations.folded_failures import result_lines
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
+from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.findings.from_failures import merge_evidence
-from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import FactKind
+from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.of_stalls import Hang, hangs
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.all_facts import facts_during
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.facts.of_stalls import Hang, hangs
-from ha_report.incident.history.last_state import is_node_up, is_only_usable_node
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event, Evidence, Source
-from ha_report.incident.nodes.boots import has_booted_since
-from ha_report.incident.operations.folded_failures import result_lines
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.wording.phrases import listed
+from ha_report.history.last_state import is_node_up, is_only_usable_node
 from ha_report.knowledge.confidence import CERTAIN
+from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _CLUSTER_MODULES = ("ocfs2", "gfs", "dlm", "drbd")
 _MAX_NAMED = 5

@@ -4,23 +4,23 @@ from collections import defaultdict
 from collections.abc import Iterator
 from datetime import datetime
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import logged_during, quotes
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.nodes.membership_changes import name_if_known
+from ha_report.cluster.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
+from ha_report.facts.episodes import Episode, episodes, quorum_lost_in
+from ha_report.facts.model import Fact
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import logged_during, quotes
-from ha_report.incident.facts.episodes import Episode, episodes, quorum_lost_in
-from ha_report.incident.facts.model import Fact
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.membership_changes import name_if_known
-from ha_report.incident.nodes.partitions import is_reported_only_by_cut_off_nodes
-from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
-from ha_report.incident.troubles.model import TimeRange
-from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.troubles.model import TimeRange
+from ha_report.wording.phrases import listed
 
 _MEMBERS = lazy_compile(r"\bmembers=(\d+)|Members\[(\d+)\]")
 

@@ -5,16 +5,16 @@ Sources: `pe_create_node()` of the scheduler; `attrd_peer_remove()` of the attri
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import corosync_node_list
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.nodes.fence_devices import fencing_is_off
+from ha_report.cluster.nodes.leftover_nodes import LeftoverNode, leftover_nodes
 from ha_report.diagnosis.advice import cluster_daemons, remove_node_entry, watch
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.lookups import corosync_node_list
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_lines_with_marks
-from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.nodes.leftover_nodes import LeftoverNode, leftover_nodes
-from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import status_lines_with_marks
+from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.translation import Phrase
 
 

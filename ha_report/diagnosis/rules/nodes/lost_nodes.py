@@ -7,45 +7,45 @@ heartbeat.c of Heartbeat.
 from collections.abc import Iterator
 from functools import partial
 
+from ha_report.cluster.changes.earlier_settings import was_fencing_off
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import (
+    logged_during,
+    quotes,
+)
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.nodes.conflicting_memberships import separated_nodes
+from ha_report.cluster.nodes.departures import leave_message
+from ha_report.cluster.nodes.fence_devices import fencing_is_off
+from ha_report.cluster.nodes.membership_changes import name_if_known
+from ha_report.cluster.nodes.partitions import is_reported_only_by_cut_off_nodes
+from ha_report.cluster.operations.folded_failures import failures, result_lines
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import journal, lost_node_steps, watch
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
+from ha_report.diagnosis.causes.node_causes import suspect_of_loss
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.remedy import FindingFrame
-from ha_report.diagnosis.investigation.node_causes import suspect_of_loss
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_node_findings
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_node_findings
 from ha_report.diagnosis.rules.nodes.shutdown_sentences import abrupt_log_end_part, loss_headline, no_rejoin_parts
-from ha_report.incident.changes.earlier_settings import was_fencing_off
-from ha_report.incident.event_lookups import (
-    logged_during,
-    quotes,
-)
-from ha_report.incident.facts.episodes import Episode, episodes, fact_of_fencing, is_fenced_for_failure, quorum_lost_in
-from ha_report.incident.facts.model import Fact
-from ha_report.incident.facts.of_fencing import request_facts
-from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.reboot_causes import ShutdownKind
-from ha_report.incident.history.remaining_effects import starts_under_way
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.conflicting_memberships import separated_nodes
-from ha_report.incident.nodes.departures import leave_message
-from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.nodes.membership_changes import name_if_known
-from ha_report.incident.nodes.partitions import is_reported_only_by_cut_off_nodes
-from ha_report.incident.operations.folded_failures import failures, result_lines
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
-from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
-from ha_report.incident.wording.fencing_reasons import REQUESTED, reason_for_fencing
-from ha_report.incident.wording.statements import describe_start
+from ha_report.facts.episodes import Episode, episodes, fact_of_fencing, is_fenced_for_failure, quorum_lost_in
+from ha_report.facts.model import Fact
+from ha_report.facts.of_fencing import request_facts
+from ha_report.history.absences import Onset
+from ha_report.history.last_state import is_node_up
+from ha_report.history.reboot_causes import ShutdownKind
+from ha_report.history.remaining_effects import starts_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.wording.fencing_reasons import REQUESTED, reason_for_fencing
+from ha_report.wording.statements import describe_start
 
 _BY_STONITH_ADMIN = Phrase(
     "The request came from stonith_admin: an administrator or a script ran it, or pcs stonith fence."

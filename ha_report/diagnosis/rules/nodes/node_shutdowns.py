@@ -2,24 +2,24 @@
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import logged_during, quotes
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.nodes.daemon_deaths import corosync_stops_under_pacemaker
+from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.diagnosis.advice import journal, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.shutdown_sentences import with_requester_named
-from ha_report.incident.event_lookups import logged_during, quotes
-from ha_report.incident.facts.episodes import Episode, episodes
-from ha_report.incident.facts.of_daemons import death_facts
-from ha_report.incident.history.absences import Onset
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.daemon_deaths import corosync_stops_under_pacemaker
-from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.facts.episodes import Episode, episodes
+from ha_report.facts.of_daemons import death_facts
+from ha_report.history.absences import Onset
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_lost_nodes import trouble_of_episode
 
 
 @rule("node-shutdown", until_node_returns=True, repeats=True)

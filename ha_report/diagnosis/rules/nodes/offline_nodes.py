@@ -2,35 +2,35 @@
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.core import Evidence, NodeState, Snapshot
+from ha_report.cluster.nodes.daemon_deaths import COROSYNC, daemon_deaths
+from ha_report.cluster.nodes.departures import departures
+from ha_report.cluster.nodes.fence_devices import failed_devices
+from ha_report.cluster.nodes.fencing import fencings
+from ha_report.cluster.nodes.membership_changes import other_names
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
+from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, headline, ids_of
 from ha_report.diagnosis.findings.state_clauses import offline_clause
-from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.episodes import lasting_absence
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.last_state import is_node_up
-from ha_report.incident.history.remaining_effects import outside_cluster
-from ha_report.incident.history.time_bounds import Bounds
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import (
+from ha_report.facts.episodes import lasting_absence
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.absences import Onset
+from ha_report.history.last_state import is_node_up
+from ha_report.history.remaining_effects import outside_cluster
+from ha_report.history.time_bounds import Bounds
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
+from ha_report.logs.lines.status_lines import (
     pcs_no_device_warning,
     status_line_of,
     status_lines_with_marks,
     unclean_nodes,
 )
-from ha_report.incident.model.core import Evidence, NodeState, Snapshot
-from ha_report.incident.nodes.daemon_deaths import COROSYNC, daemon_deaths
-from ha_report.incident.nodes.departures import departures
-from ha_report.incident.nodes.fence_devices import failed_devices
-from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.nodes.membership_changes import other_names
-from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
-from ha_report.incident.wording.phrases import listed
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
+from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _LOST_STATES = ("lost", "dead")
 

@@ -3,13 +3,17 @@
 from collections.abc import Iterator
 from functools import partial
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.nodes.boots import Boot
+from ha_report.cluster.nodes.daemon_deaths import causing_death
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin, unexplained_reset_steps
+from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, with_reason
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import outside_clause
-from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
     abrupt_log_end_part,
@@ -18,27 +22,23 @@ from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
     not_enabled_clause,
     with_requester_named,
 )
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.episodes import fact_of_boot, lasting_absence
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_nodes import absent_facts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.all_facts import facts_during
-from ha_report.incident.facts.episodes import fact_of_boot, lasting_absence
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.facts.of_nodes import absent_facts
-from ha_report.incident.history.absences import absence_at
-from ha_report.incident.history.last_state import cluster_nodes, state_before
-from ha_report.incident.history.model import AWAY_STATES, Membership
-from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, ShutdownRequest, boot_ends
-from ha_report.incident.history.remaining_effects import NodeOutsideCluster, outside_cluster, rejoined_after_boot
-from ha_report.incident.history.service_state import down_resources
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.system_log import system_lines, without_header
-from ha_report.incident.nodes.boots import Boot
-from ha_report.incident.nodes.daemon_deaths import causing_death
-from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
-from ha_report.incident.troubles.from_lost_nodes import trouble_of_boot
+from ha_report.history.absences import absence_at
+from ha_report.history.last_state import cluster_nodes, state_before
+from ha_report.history.model import AWAY_STATES, Membership
+from ha_report.history.reboot_causes import BootEnd, ShutdownKind, ShutdownRequest, boot_ends
+from ha_report.history.remaining_effects import NodeOutsideCluster, outside_cluster, rejoined_after_boot
+from ha_report.history.service_state import down_resources
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.logs.lines.system_log import system_lines, without_header
+from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_lost_nodes import trouble_of_boot
 
 _UNIT_DISABLED = lazy_compile(r"(?:Created symlink|Removed) .*/(?:pacemaker|corosync)\.service\W*(?:/dev/null\W*)?$")
 

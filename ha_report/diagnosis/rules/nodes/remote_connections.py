@@ -5,21 +5,21 @@ Sources: daemons/controld/controld_remote_ra.c of Pacemaker; Pacemaker Remote: t
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.nodes.departures import departures
+from ha_report.cluster.nodes.remote_nodes import failed_machine_of
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import cluster_daemons
+from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
-from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.citations import cite
-from ha_report.incident.lines.message_form import bare_message
-from ha_report.incident.model.core import Source
-from ha_report.incident.nodes.departures import departures
-from ha_report.incident.nodes.remote_nodes import failed_machine_of
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
+from ha_report.logs.lines.citations import cite
+from ha_report.logs.lines.message_form import bare_message
+from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 
 @rule("remote-connection-failed")

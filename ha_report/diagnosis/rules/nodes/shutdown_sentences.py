@@ -3,19 +3,19 @@
 from collections.abc import Iterator
 from functools import partial
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import quotes
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.model import Fact
-from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind
-from ha_report.incident.history.remaining_effects import NodeOutsideCluster, outside_cluster
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.troubles.from_lost_nodes import NodeTrouble
-from ha_report.incident.wording.phrases import listed
+from ha_report.facts.model import Fact
+from ha_report.history.absences import Onset
+from ha_report.history.reboot_causes import BootEnd, ShutdownKind
+from ha_report.history.remaining_effects import NodeOutsideCluster, outside_cluster
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.troubles.from_lost_nodes import NodeTrouble
+from ha_report.wording.phrases import listed
 
 
 def with_requester_named(incident: Incident, draft: Finding, trouble: NodeTrouble, fact: Fact) -> Finding:

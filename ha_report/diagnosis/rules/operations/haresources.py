@@ -3,22 +3,22 @@
 from collections.abc import Iterator
 from itertools import takewhile
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.operations.haresources import FailedScript, failed_scripts, is_started_again
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.message_clarity import clarity, clearest_message
-from ha_report.incident.model.core import Source
-from ha_report.incident.operations.haresources import FailedScript, failed_scripts, is_started_again
-from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.troubles import from_failures
-from ha_report.incident.troubles.model import TroubleKind
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
+from ha_report.logs.lines.message_clarity import clarity, clearest_message
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
+from ha_report.troubles.model import TroubleKind
 
 _MAX_QUOTED = 4
 # Messages of `check_binary()` in ocf-shellfuncs, and of shells.

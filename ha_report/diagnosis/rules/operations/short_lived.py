@@ -6,38 +6,38 @@ from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple
 
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.ip_addresses import is_address
+from ha_report.cluster.config.lookups import failure_timeout_of
+from ha_report.cluster.event_lookups import has_time, quotes, results_of
+from ha_report.cluster.grouping import in_runs
+from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.unnoticed_failed_starts import UnnoticedFailedStart, unnoticed_failed_starts
+from ha_report.cluster.operations.failure_wording import failure_title, reported_reason
+from ha_report.cluster.operations.folded_failures import failures, result_lines
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.operations.repeats import are_apart
+from ha_report.cluster.time_tolerances import START_SETTLED
 from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.advice.fixed_commands import system
 from ha_report.diagnosis.advice.resources import restart
+from ha_report.diagnosis.causes.deciding_line import leads_of
+from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.equal_failures import series_ends_by_failure
 from ha_report.diagnosis.findings.fact_sentences import ids_of
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.diagnosis.findings.remedy import FindingFrame
-from ha_report.diagnosis.investigation.deciding_line import leads_of
-from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.ip_addresses import is_address
-from ha_report.incident.cluster_config.lookups import failure_timeout_of
-from ha_report.incident.event_lookups import has_time, quotes, results_of
-from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.grouping import in_runs
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import OcfRc
-from ha_report.incident.model.timed_event import TimedEvent
-from ha_report.incident.nodes.unnoticed_failed_starts import UnnoticedFailedStart, unnoticed_failed_starts
-from ha_report.incident.operations.failure_wording import failure_title, reported_reason
-from ha_report.incident.operations.folded_failures import failures, result_lines
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.repeats import are_apart
-from ha_report.incident.results.finding import Aspect, Basis, Claim, Finding, Part
-from ha_report.incident.time_tolerances import START_SETTLED
-from ha_report.incident.troubles import from_failures
-from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
+from ha_report.wording.phrases import listed
 
 _MIN_SHORT_RUNS = 2  # short runs on one node
 _MAX_QUOTED = 4  # starts or lines

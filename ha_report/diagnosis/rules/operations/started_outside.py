@@ -2,21 +2,21 @@
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
+from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of, states_of
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.nodes.node_lookups import unit_of
+from ha_report.cluster.operations.found_running import FoundRunning, found_running
 from ha_report.diagnosis.advice import check, reprobe_command, system, watch
 from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of, states_of
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_line_of
-from ha_report.incident.nodes.node_lookups import unit_of
-from ha_report.incident.operations.found_running import FoundRunning, found_running
-from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import status_line_of
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 
 @rule("started-outside")

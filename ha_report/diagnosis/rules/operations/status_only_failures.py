@@ -5,28 +5,28 @@ Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import failure_timeout_of
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.nodes.remote_nodes import failed_machine_of
+from ha_report.cluster.operations.agent_log import agent_line_message
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.operations.stale_failures import StaleFailure, stale_failures
+from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, diagnostic_steps, set_failure_timeout, watch
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.lookups import failure_timeout_of
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.all_facts import facts_of_resource
-from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.history.remaining_effects import starts_under_way
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import status_lines_with_marks
-from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.nodes.remote_nodes import failed_machine_of
-from ha_report.incident.operations.agent_log import agent_line_message
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
-from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
-from ha_report.incident.time_tolerances import DEFAULT_TIMEOUT
-from ha_report.incident.wording.phrases import listed
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.remaining_effects import starts_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.logs.lines.status_lines import status_lines_with_marks
+from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _LINES_SEARCHED_AFTER_START = 400
 

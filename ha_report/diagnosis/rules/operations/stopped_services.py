@@ -8,40 +8,40 @@ from bisect import bisect_left
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.diagnosis.advice import diagnostic_steps, journal, networking
-from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
-from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
-from ha_report.diagnosis.findings.from_cause import quotation_part
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
-from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
-from ha_report.diagnosis.investigation.service_endings import shutdown_request_line
-from ha_report.diagnosis.investigation.trigger import triggering_change_part
-from ha_report.diagnosis.rule_definition import rule
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.changes.all_changes import changes_of
-from ha_report.incident.changes.earlier_settings import parameters_at
-from ha_report.incident.changes.model import COMMAND, Change
-from ha_report.incident.cluster_config.ip_addresses import (
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.changes.earlier_settings import parameters_at
+from ha_report.cluster.changes.model import COMMAND, Change
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.ip_addresses import (
     duplicate_addresses,
     is_address,
     monitor_found_stopped,
     preceding_address_stop,
 )
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.system_log import system_lines, without_header
-from ha_report.incident.model.core import Event, Evidence, OcfRc
-from ha_report.incident.nodes.node_network import canonical_form
-from ha_report.incident.operations.failure_wording import on_nodes_phrase
-from ha_report.incident.operations.folded_failures import failures_at
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_events import results_before
-from ha_report.incident.results.finding import Basis, Claim, Finding
-from ha_report.incident.troubles import from_failures
-from ha_report.incident.troubles.model import Trouble
-from ha_report.incident.wording.phrases import listed
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Event, Evidence, OcfRc
+from ha_report.cluster.nodes.node_network import canonical_form
+from ha_report.cluster.operations.failure_wording import on_nodes_phrase
+from ha_report.cluster.operations.folded_failures import failures_at
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.operations.run_events import results_before
+from ha_report.diagnosis.advice import diagnostic_steps, journal, networking
+from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
+from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
+from ha_report.diagnosis.causes.address_attempts import attempt_of, start_without_nic
+from ha_report.diagnosis.causes.service_endings import shutdown_request_line
+from ha_report.diagnosis.causes.trigger import triggering_change_part
+from ha_report.diagnosis.findings.from_cause import quotation_part
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.logs.lines.system_log import system_lines, without_header
+from ha_report.results.finding import Basis, Claim, Finding
 from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
+from ha_report.troubles.model import Trouble
+from ha_report.wording.phrases import listed
 
 _KILLED = lazy_compile(
     r"Out of memory: Kill|oom-kill|Killed process \d+|Main process exited|segfault at|systemd\[1\]: Stopp(?:ed|ing) (?!.*(?:[Ss]ession|[Ss]lice|User))"

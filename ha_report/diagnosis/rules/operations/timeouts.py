@@ -7,36 +7,36 @@ import re
 from collections.abc import Iterator
 from functools import partial
 
+from ha_report.cluster.changes.earlier_settings import resource_at
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import quotes, results_of
+from ha_report.cluster.model.core import Event, Evidence, Source
+from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
+from ha_report.cluster.operations.failed_and_healthy_periods import timeout_ms_in
+from ha_report.cluster.operations.failure_wording import (
+    reported_reason,
+)
+from ha_report.cluster.operations.folded_failures import sources_of
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.operations.run_events import logged_for_run, timeout_events_of
+from ha_report.cluster.operations.stale_failures import stale_failures
 from ha_report.diagnosis.advice import diagnostic_steps, set_timeout, watch_operations
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
-from ha_report.diagnosis.investigation.deciding_line import (
+from ha_report.diagnosis.causes.deciding_line import (
     has_given_up,
     is_stuck,
     last_progress,
     leads_of,
     reports_progress,
 )
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.changes.earlier_settings import resource_at
-from ha_report.incident.event_lookups import quotes, results_of
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.system_log import system_lines
-from ha_report.incident.model.core import Event, Evidence, Source
-from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
-from ha_report.incident.operations.failed_and_healthy_periods import timeout_ms_in
-from ha_report.incident.operations.failure_wording import (
-    reported_reason,
-)
-from ha_report.incident.operations.folded_failures import sources_of
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_events import logged_for_run, timeout_events_of
-from ha_report.incident.operations.stale_failures import stale_failures
-from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
-from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
+from ha_report.logs.lines.system_log import system_lines
+from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
 
 _LOAD = lazy_compile(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
 _EXEC_TIME = lazy_compile(r"exec(?:-time)?=(\d{1,12})ms|execution time (\d{1,12})ms")

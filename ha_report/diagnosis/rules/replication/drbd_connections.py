@@ -5,17 +5,10 @@ Sources: the DRBD User's Guide, "Connection states" and "Manual split brain reco
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import turn_on_fencing, watch
-from ha_report.diagnosis.advice.drbd import node_of, show_drbd, steps_to_reconnect
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
-from ha_report.diagnosis.investigation.preceding_events import failures_caused_by_disconnection
-from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.history.remaining_effects import end_of_failures
-from ha_report.incident.history.run_intervals import run_intervals_of
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import OcfRc
-from ha_report.incident.nodes.drbd_status import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.nodes.drbd_status import (
     STANDALONE,
     UP_TO_DATE,
     DrbdStatus,
@@ -23,12 +16,19 @@ from ha_report.incident.nodes.drbd_status import (
     is_connected,
     split_off_copy,
 )
-from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.operations.folded_failures import failures, sources_of
-from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.wording.phrases import listed
+from ha_report.cluster.nodes.fence_devices import fencing_is_off
+from ha_report.cluster.operations.folded_failures import failures, sources_of
+from ha_report.diagnosis.advice import turn_on_fencing, watch
+from ha_report.diagnosis.advice.drbd import node_of, show_drbd, steps_to_reconnect
+from ha_report.diagnosis.causes.preceding_events import failures_caused_by_disconnection
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.history.remaining_effects import end_of_failures
+from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _CHECK_AGAIN = Phrase(
     "DRBD has started again since it failed, so this status may be out of date. Check it on both nodes. Only if a node"

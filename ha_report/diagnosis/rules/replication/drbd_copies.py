@@ -5,32 +5,32 @@ Sources: user/v9/drbdsetup.c of drbd-utils; drbd/drbd_state.c of DRBD 9.
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import storage
-from ha_report.diagnosis.advice.drbd import show_drbd
-from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.event_lookups import quotes
-from ha_report.incident.grouping import grouped
-from ha_report.incident.history.drbd_health import (
-    DrbdCopy,
-    logged_suspensions,
-    quorum_losses,
-    stale_copies,
-    unhealthy_connections,
-)
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import DrbdConnection
-from ha_report.incident.nodes.drbd_status import (
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.configuration import DrbdConnection
+from ha_report.cluster.nodes.drbd_status import (
     STANDALONE,
     drbd_connections,
     drbd_statuses,
     is_connected,
     unhealthy_state,
 )
-from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
-from ha_report.incident.wording.phrases import listed
+from ha_report.diagnosis.advice import storage
+from ha_report.diagnosis.advice.drbd import show_drbd
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.history.drbd_health import (
+    DrbdCopy,
+    logged_suspensions,
+    quorum_losses,
+    stale_copies,
+    unhealthy_connections,
+)
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
+from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 
 _SUSPENSIONS = {
     "fencing": Phrase("It has lost a peer, and waits until that peer is fenced or connected again."),

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.service_names import has_hana
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.service_names import has_hana
-from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Finding
+from ha_report.results.finding import Finding
 
 
 @rule("hana-replication")

@@ -2,17 +2,16 @@
 
 from collections.abc import Callable, Iterator, Sequence
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.model.configuration import VersionFacts
+from ha_report.cluster.model.core import Evidence, OcfRc
+from ha_report.cluster.nodes.node_network import canonical_form
+from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent, result_lines
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import VersionFacts
-from ha_report.incident.model.core import Evidence, OcfRc
-from ha_report.incident.nodes.node_network import canonical_form
-from ha_report.incident.operations.folded_failures import agent_message, failures, lines_of_agent, result_lines
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.knowledge import base
 from ha_report.knowledge.affected_versions import (
     affected_range,
@@ -25,6 +24,7 @@ from ha_report.knowledge.affected_versions import (
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.knowledge.model import KnownIssue
 from ha_report.numerals import whole_number
+from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.translation import Phrase
 
 BugDetector = Callable[[Incident], tuple[Evidence, ...]]

@@ -3,21 +3,21 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
+from ha_report.cluster.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event
+from ha_report.cluster.nodes.membership_changes import other_names
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.time_tolerances import LOG_LAG
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event
-from ha_report.incident.nodes.membership_changes import other_names
-from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.incident.time_tolerances import LOG_LAG
-from ha_report.incident.troubles.model import TimeRange
-from ha_report.incident.wording.phrases import format_time, listed, plural
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.numerals import whole_number
+from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TimeRange
+from ha_report.wording.phrases import format_time, listed, plural
 
 
 def _logs_by_node(incident: Incident) -> dict[str, list[TimeRange]]:

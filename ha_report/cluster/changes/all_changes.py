@@ -1,0 +1,131 @@
+"""Merges the changes from all sources into one list, and links each to the sudo command that made it."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from ha_report.cluster.changes.machines import node_changes
+from ha_report.cluster.changes.model import (
+    BOOT,
+    COMMAND,
+    CONFIGURATION_KINDS,
+    CONSTRAINT,
+    FILE,
+    KERNEL,
+    PACKAGE,
+    RULE,
+    TICKET,
+    Change,
+)
+from ha_report.cluster.changes.tickets_and_dates import rule_date_changes, ticket_changes
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import COMMAND_CHANGES_CIB, LONGEST_COMMAND, NAMED_COMMAND_CHANGES_CIB
+from ha_report.history.later_recovery import end_of_set_up
+from ha_report.history.mode_switches import configuration_changes
+from ha_report.history.run_intervals import all_run_intervals
+from ha_report.times import SECOND
+
+_CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())
+_PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split())
+_BOOT_TOOLS = frozenset({"reboot", "shutdown"})
+_MAX_RECENT_COMMANDS = 20  # searched for the cause of a change
+
+
+@per_incident
+def changes_of(incident: Incident) -> tuple[Change, ...]:
+    """Return what changed, in order of time, without the set-up of a new cluster and the cluster's own updates."""
+    cib_changes, first_resources_us = configuration_changes(incident)
+    constraint_edit_times = {change.subject: change.time_us for change in cib_changes if change.kind == CONSTRAINT}
+    dates = [
+        change
+        for change in rule_date_changes(incident)
+        if change.time_us > constraint_edit_times.get(change.subject, 0)
+    ]
+    changes = [*cib_changes, *ticket_changes(incident), *dates, *node_changes(incident)]
+    if not changes:
+        return ()
+    begin_us, set_up_us = _input_begin_us(incident), _end_of_set_up_us(incident, first_resources_us)
+    relevant = (
+        change
+        for change in changes
+        if change.time_us > set_up_us and (change.kind != FILE or change.time_us >= begin_us)
+    )
+    return tuple(_merge_with_commands(sorted(relevant, key=lambda change: change.time_us)))
+
+
+def _input_begin_us(incident: Incident) -> int:
+    """Return the earliest time that the input covers; older modification times of files are not reported."""
+    times = (incident.gathered_since_us, *(interval.begin_us for interval in all_run_intervals(incident)[:1]))
+    return min((time_us for time_us in times if time_us is not None), default=END_OF_TIME)
+
+
+def _end_of_set_up_us(incident: Incident, first_resources_us: int | None) -> int:
+    """Return when the first service of a new cluster started; 0 if the cluster is older than the files."""
+    if first_resources_us is None:
+        return end_of_set_up(incident) or 0
+    first = next(
+        (interval for interval in all_run_intervals(incident) if is_user_service(incident, interval.resource)), None
+    )
+    if first is None:
+        return first_resources_us
+    return first.begin_us if first.begin_us >= first_resources_us - SECOND else 0
+
+
+def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:
+    """Add to each change the sudo command that made it.  Commands without a known effect stay as changes."""
+    commands: dict[str | None, list[Change]] = defaultdict(list)
+    merged: list[Change] = []
+    linked_commands: set[Change] = set()
+    for change in sorted(changes, key=_commands_before_effects):
+        if change.kind == COMMAND:
+            commands[change.node].append(change)
+            merged.append(change)
+            continue
+        recent = islice(reversed(commands[change.node]), _MAX_RECENT_COMMANDS)
+        causes = [command for command in recent if _could_have_made(command, change)]
+        if not causes:
+            merged.append(change)
+            continue
+        command = next((command for command in causes if command.time_us <= change.time_us), causes[-1])
+        linked_commands.add(command)
+        sources = (*change.sources, *command.sources)
+        since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
+        merged.append(change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources))
+    return (change for change in sorted(merged, key=lambda change: change.time_us) if change not in linked_commands)
+
+
+def _commands_before_effects(change: Change) -> int:
+    """Sort key: some logs have no fractions of a second, so that an effect can seem older than its command."""
+    if change.kind == COMMAND:
+        return change.time_us - SECOND
+    return change.time_us
+
+
+def _could_have_made(command: Change, change: Change) -> bool:
+    """Say whether an earlier command on the same node could have made the change."""
+    delay_us, words = change.time_us - command.time_us, command.command_text.split()
+    if change.since_us is not None or change.kind == RULE or delay_us > LONGEST_COMMAND:
+        return False
+    if change.kind in CONFIGURATION_KINDS or change.kind == TICKET:
+        names_subject = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
+        max_delay_us = NAMED_COMMAND_CHANGES_CIB if names_subject else COMMAND_CHANGES_CIB
+        return command.subject in _CIB_TOOLS and delay_us <= max_delay_us
+    if change.kind == PACKAGE:
+        return _affects_package(command.subject, words, change)
+    if change.kind in (BOOT, KERNEL):
+        return command.subject in _BOOT_TOOLS or words == ["systemctl", "reboot"]
+    return change.subject in words
+
+
+def _affects_package(program: str, words: Sequence[str], change: Change) -> bool:
+    """Say whether a command runs a package manager that names the changed package or upgrades the whole system."""
+    is_upgrade = any(word.endswith("upgrade") or word in ("up", "dup", "patch", "autoremove") for word in words)
+    is_upgrade |= "update" in words and not program.startswith("apt")
+    return program in _PACKAGE_TOOLS and (is_upgrade or any(change.subject in word for word in words))
+
+
+def _names_setting(words: Sequence[str], change: Change) -> bool:
+    name = change.name_text.rpartition(" ")[2]
+    return any(word.partition("=")[0] == name for word in words)

@@ -1,0 +1,234 @@
+"""The `Incident` with all data on one cluster, the parser output that it is built from, and its cache."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import timedelta, timezone
+from functools import cached_property, wraps
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
+
+from ha_report.cluster.config.cib_tree import CibReader
+from ha_report.cluster.model.core import (
+    ClusterFacts,
+    Event,
+    FailCount,
+    FailedOperation,
+    InputFile,
+    LineFields,
+    NodeState,
+    OperationRecord,
+    ResourceState,
+    Snapshot,
+    Source,
+)
+from ha_report.logs.lines.line_map import LineMap, in_original_lines
+from ha_report.logs.lines.quotes import LineOffsets, Quotes
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+    from ha_report.cluster.model.configuration import (
+        Configuration,
+        MachineFacts,
+        NetworkFacts,
+        StackFacts,
+        VersionFacts,
+    )
+    from ha_report.cluster.model.node_system import SystemFacts
+
+# Returns the number of log lines before each of the sorted times; empty if the log can no longer be read.
+LineCounter = Callable[[Sequence[int]], list[int]]
+Function = TypeVar("Function", bound=Callable[..., Any])
+
+
+def _knows_no_message(_message: str) -> bool:
+    return False
+
+
+class Window(NamedTuple):
+    """The time range of a report, in microseconds since 1970; None means unbounded."""
+
+    begin_us: int | None = None
+    end_us: int | None = None
+
+    @property
+    def is_reversed(self) -> bool:
+        """Whether it begins after its end."""
+        return self.begin_us is not None and self.end_us is not None and self.begin_us > self.end_us
+
+    def holds(self, time_us: int | None) -> bool:
+        """Say whether a time is in the window; an unknown time counts as inside."""
+        if time_us is None:
+            return True
+        return (self.begin_us or time_us) <= time_us <= (self.end_us or time_us)
+
+    def meets(self, begin_us: int, end_us: int) -> bool:
+        """Say whether any part of a period is in the window."""
+        return (self.begin_us or end_us) <= end_us and begin_us <= (self.end_us or begin_us)
+
+
+ALL_TIMES = Window()
+
+
+class FileFacts(NamedTuple):
+    """The parsed content of a file other than a log: network, configuration, membership or versions."""
+
+    file: str
+    node: str | None
+    time_us: int | None  # when it was collected; None if no file of its folder shows that
+    facts: NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
+
+
+class SecretSource(NamedTuple):
+    """A file in which a secret may be labelled."""
+
+    name: str
+    path: Path
+    is_log: bool
+    has_sections: bool  # as supportconfig's files do, which mix logs and configurations
+    passages: list[bytes] | None  # those that reveal secrets, if all of the file was sifted while it was read
+    jobs: int  # processes that may share the search
+
+
+@dataclass(repr=False)
+class Readings:
+    """The rows that the parsers made of all sources, before they are merged."""
+
+    inputs: list[InputFile] = field(default_factory=list)
+    events: list[Event] = field(default_factory=list)
+    records: list[OperationRecord] = field(default_factory=list)
+    programs: set[str] = field(default_factory=set)  # cluster daemons that wrote any line
+    snapshots: list[Snapshot] = field(default_factory=list)
+    facts: list[FileFacts] = field(default_factory=list)
+    # The path of each input, by its name in the report.
+    paths: dict[str, Path] = field(default_factory=dict)
+    line_offsets: dict[str, LineOffsets] = field(default_factory=dict)  # known offsets of lines in the inputs
+    counters: dict[str, LineCounter] = field(default_factory=dict)  # line counters of the uncompressed logs
+    cibs: dict[str, CibReader] = field(default_factory=dict)  # a reader for each file that contains a CIB
+    fields_of: Callable[[str], LineFields] = LineFields  # splits a line as the reader of logs does
+    is_harmless: Callable[[str], bool] = _knows_no_message  # whether healthy clusters log an error, too
+    notes: list[str] = field(default_factory=list)
+    caveats: list[str] = field(default_factory=list)  # short notes without which the answer would mislead
+    other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
+    offsets: Counter[timedelta] = field(default_factory=Counter)  # the number of events for each UTC offset
+    # Files in a bundle or a node's folder, as opposed to excerpts that a person selected.
+    gathered: set[str] = field(default_factory=set)
+    foreign: set[str] = field(default_factory=set)  # logs in which no program of a cluster wrote a line
+    secret_sources: list[SecretSource] = field(default_factory=list)
+    # For converted files, whose line numbers differ from the original's.
+    line_maps: dict[str, LineMap] = field(default_factory=dict)
+
+
+@dataclass(repr=False)
+class Incident:
+    """Everything that is known of one incident."""
+
+    sources: list[str]  # as given on the command line
+    event_rows: list[Event]  # in order of time, those without a time last
+    failed_operations: list[FailedOperation]  # in order of time, those without a time last
+    cluster: ClusterFacts
+    nodes: list[NodeState]
+    resources: list[ResourceState]
+    fail_counts: list[FailCount]
+    attributes: dict[str, dict[str, str]]  # node -> name -> value
+    snapshots: list[Snapshot]
+    inputs: list[InputFile]
+    facts: list[FileFacts] = field(default_factory=list)  # in order of time, those without a time first
+    strangers: dict[str, Source] = field(default_factory=dict)  # nodes that a status lists and corosync does not have
+    window_us: tuple[int | None, int | None] = (None, None)  # first and last time in the files
+    zone: timezone = timezone.utc  # the time zone of most log lines
+    notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
+    caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words
+    other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
+    gathered: frozenset[str] = frozenset()  # the inputs that a collector gathered; a person selected the others
+    quotes: Quotes = field(default_factory=lambda: Quotes({}))  # the inputs' lines, as long as they are open
+    fields_of: Callable[[str], LineFields] = LineFields  # splits any of these lines
+    is_harmless: Callable[[str], bool] = _knows_no_message  # whether healthy clusters log an error, too
+    counters: dict[str, LineCounter] = field(default_factory=dict)  # of plain logs, by the names of `inputs`
+    cibs: dict[str, CibReader] = field(default_factory=dict)  # by the names of `inputs`
+    secret_sources: list[SecretSource] = field(default_factory=list)
+    # Maps line numbers to those of the original files, which outputs show.
+    line_maps: dict[str, LineMap] = field(default_factory=dict)
+    asked: Window = ALL_TIMES  # by --from and --to
+    # If a window hides some events and failed operations: the same incident with all of them.
+    whole: Incident | None = None
+
+    def __repr__(self) -> str:
+        """Return only counts, as the rows would fill many pages of a notebook."""
+        counts = {
+            "events": len(self.event_rows), "failed operations": len(self.failed_operations),
+            "nodes": len(self.nodes), "resources": len(self.resources), "files": len(self.inputs),
+        }  # fmt: skip
+        summary = ", ".join(f"{count} {name}" for name, count in counts.items())
+        return f"<Incident {self.cluster.name or 'of an unnamed cluster'}: {summary}>"
+
+    def __getstate__(self) -> dict[str, object]:
+        """Leave the cache out of copies, as a copy may be changed."""
+        return {name: value for name, value in vars(self).items() if name != "cache"}
+
+    @property
+    def gathered_since_us(self) -> int | None:
+        """The first time in the files.  A file that is given beside a bundle does not extend the bundle's period."""
+        times = (file.first_time_us for file in self.inputs if file.path in self.gathered and file.first_time_us)
+        return min(times, default=self.window_us[0])
+
+    @cached_property
+    def cache(self) -> dict[object, object]:
+        """The results of the functions that are `per_incident`."""
+        return {}
+
+    @cached_property
+    def events(self) -> pd.DataFrame:
+        """The events as one DataFrame (see `ha_report.cluster.dataframes`), made when it is first asked for."""
+        from ha_report.cluster.dataframes import to_frame  # noqa: PLC0415 - only for notebooks
+
+        return to_frame(self.event_rows)
+
+
+def with_original_lines(incident: Incident) -> Incident:
+    """Return the incident with the line numbers of the original files; its lines can no longer be quoted."""
+    if not incident.line_maps:
+        return incident
+    maps = incident.line_maps
+    return replace(
+        incident,
+        event_rows=in_original_lines(incident.event_rows, maps),
+        failed_operations=in_original_lines(incident.failed_operations, maps),
+        snapshots=in_original_lines(incident.snapshots, maps),
+        inputs=in_original_lines(incident.inputs, maps),
+        quotes=Quotes({}),
+        line_maps={},
+        whole=incident.whole and with_original_lines(incident.whole),
+    )
+
+
+def per_incident(function: Function) -> Function:
+    """Cache the results of `function` in its first argument, an incident.  The other arguments must be hashable.
+
+    It is given all events, so that a window never changes what things were.
+    """
+    return _cached(function, sees_whole=True)
+
+
+def per_window(function: Function) -> Function:
+    """Like `per_incident`, for a function that chooses what is shown."""
+    return _cached(function, sees_whole=False)
+
+
+def _cached(function: Function, *, sees_whole: bool) -> Function:
+    @wraps(function)
+    def cached(incident: Any, *arguments: Any) -> Any:
+        key = (cached, *arguments)
+        try:
+            return incident.cache[key]
+        except KeyError:
+            pass
+        if sees_whole and getattr(incident, "whole", None):
+            return cached(incident.whole, *arguments)
+        result = incident.cache[key] = function(incident, *arguments)
+        return result
+
+    return cast("Function", cached)

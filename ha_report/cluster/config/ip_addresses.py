@@ -1,0 +1,152 @@
+"""Finds the IP address resources, their networks, and addresses that are configured twice.
+
+Source: heartbeat/IPaddr2 and heartbeat/findif.sh of resource-agents.
+"""
+
+from collections.abc import Mapping
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import (
+    agent_of,
+    agent_type,
+    configurations,
+    known_nodes,
+    multi_node_resources,
+    parameters_of,
+)
+from ha_report.cluster.event_lookups import between, events_of
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
+from ha_report.cluster.nodes.node_network import (
+    base_interface_name,
+    ip_of,
+    last_networks,
+    network_contains,
+    network_of,
+)
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
+from ha_report.files.safe_regex import lazy_compile
+
+ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
+
+_OF_ADDRESS_AGENT = lazy_compile(
+    r"findif|Unable to find nic|Invalid interface name|address collision|available, but device has status"
+)
+_LINK_DOWN = lazy_compile(r"available, but device has status")
+
+
+def is_address(failure: Failure) -> bool:
+    """Say whether the resource is an IP address: by its agent, or if that is not known, by its exit reason.
+
+    An id that spells out the agent, as in res_IPaddr2_web, counts too.
+    """
+    if failure.agent_type is not None:
+        return failure.agent_type in ADDRESS_AGENTS
+    return "IPaddr" in failure.resource or _OF_ADDRESS_AGENT.search(failure.reason) is not None
+
+
+def is_link_down(failure: Failure) -> bool:
+    """Say whether the interface had no link: resource-agents 4.17 returns 5 then, though nothing is missing."""
+    return is_address(failure) and _LINK_DOWN.search(failure.reason) is not None
+
+
+def monitor_found_stopped(failure: Failure) -> bool:
+    """Say whether a recurring monitor found the resource unexpectedly stopped."""
+    return (
+        failure.operation == "monitor"
+        and not failure.is_probe
+        and failure.rc == OcfRc.NOT_RUNNING
+        and not failure.timed_out
+    )
+
+
+@per_incident
+def address_resources(incident: Incident) -> list[tuple[ConfiguredResource, str]]:
+    """Return each IP address resource of the latest configuration, with its address."""
+    for configuration in configurations(incident):
+        pairs = [(resource, resource.parameters["ip"]) for resource in configuration.resources
+                 if agent_type(resource.agent) in ADDRESS_AGENTS and ip_of(resource.parameters.get("ip"))]  # fmt: skip
+        if pairs:
+            return pairs
+    return []
+
+
+def duplicate_addresses(incident: Incident) -> dict[str, list[ConfiguredResource]]:
+    """Return the addresses that are configured for several resources, with these resources.
+
+    Clones do not count: LVS has the same address on the loopback interface of each real server.
+    """
+    duplicates: dict[str, list[ConfiguredResource]] = {}
+    for configuration in configurations(incident):
+        uncloned = (resource for resource in configuration.resources if _is_uncloned_address(incident, resource))
+        for address, resources in grouped(uncloned, lambda resource: str(ip_of(resource.parameters["ip"]))).items():
+            if len(resources) > 1 and all(_address_is_current(incident, resource) for resource in resources):
+                duplicates.setdefault(address, resources)
+    return duplicates
+
+
+def _is_uncloned_address(incident: Incident, resource: ConfiguredResource) -> bool:
+    return (
+        resource.kind == "primitive"
+        and agent_type(resource.agent) in ADDRESS_AGENTS
+        and ip_of(resource.parameters.get("ip")) is not None
+        and "ip" not in resource.by_rule
+        and resource.id not in multi_node_resources(incident)
+    )
+
+
+def _address_is_current(incident: Incident, resource: ConfiguredResource) -> bool:
+    """Say whether no later file gives the resource another address."""
+    latest = (parameters_of(incident, resource.id) or {}).get("ip")
+    return latest is None or ip_of(latest) == ip_of(resource.parameters["ip"])
+
+
+def preceding_address_stop(incident: Incident, failure: Failure) -> Event | None:
+    """Return the last stop of another address on the node, if the failed monitor is the first one after it."""
+    failed_us = failure.time_us
+    if failed_us is None:
+        return None
+    since_us = failed_us - DEFAULT_TIMEOUT
+    if failure.first.interval_ms:
+        since_us -= 2 * failure.first.interval_ms * 1000
+    stops = [
+        event
+        for event in between(events_of(incident, "operation-result"), since_us, failed_us - 1)
+        if event.operation == "stop" and event.rc == OcfRc.OK and event.node == failure.node
+        and event.resource is not None and base_name(event.resource) != failure.resource
+        and agent_type(agent_of(incident, event.resource)) in ADDRESS_AGENTS
+    ]  # fmt: skip
+    return stops[-1] if stops else None
+
+
+def segment_of(incident: Incident, address: str | None, parameters: Mapping[str, str] | None) -> str | None:
+    """Return the subnet of an address, from its netmask or else from a node's interfaces."""
+    if address is None:
+        return None
+    network = network_of(address, (parameters or {}).get("cidr_netmask"))
+    if network is not None and network.prefixlen < network.max_prefixlen:
+        return str(network)
+    segments = (segment for node_network in last_networks(incident) for _, segment, _ in node_network.segments())
+    return next(
+        (str(network_of(*subnet.split("/", 1))) for subnet in segments if network_contains(subnet, ip_of(address))),
+        None,
+    )
+
+
+def needs_route(parameters: Mapping[str, str]) -> bool:
+    """Say whether the agent needs the routing table, because nic or cidr_netmask is not set."""
+    return not (parameters.get("nic") and parameters.get("cidr_netmask"))
+
+
+def interfaces_in_segment(incident: Incident, address: str) -> dict[str, tuple[str, Source]]:
+    """Return for each node of the cluster its first interface in the network of an address, if one is up."""
+    nodes = known_nodes(incident)
+    return {
+        network.node: (base_interface_name(interfaces[0][0]), interfaces[0][1])
+        for network in last_networks(incident)
+        if network.node in (nodes or [network.node])
+        and (interfaces := network.in_segment(address))
+        and not network.down_in_segment(address)
+    }

@@ -1,0 +1,253 @@
+"""Finds events and lines of an incident: by kind, node, resource and time, and without repeats."""
+
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator
+from functools import lru_cache
+from itertools import accumulate, chain
+from operator import attrgetter
+from typing import Generic, TypeGuard, cast
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.grouping import Row, grouped
+from ha_report.cluster.model.core import Event, Evidence, FailedOperation, Source, base_name
+from ha_report.cluster.model.timed_event import AnyEvent, NodeEvent, TimedEvent, WriterEvent
+from ha_report.cluster.time_order import MaybeTimed
+from ha_report.files.rotation import file_order
+from ha_report.times import SECOND
+
+MAX_TEXT_LENGTH = 4096  # rules see no more characters, as some regexes take quadratic time
+SYSTEM_PROGRAMS = ("kernel", "systemd")
+END_OF_TIME = 1 << 62
+# If several files have the same message, prefer the more detailed log.
+_LOGS_BY_DETAIL = ("pacemaker.log", "corosync.log", "ha-log", "messages", "syslog")
+_COMMON_KINDS = (
+    "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
+)  # fmt: skip
+_MESSAGE_KEY = attrgetter("writer", "kind", "node", "resource", "operation", "value", "rc")  # equal in all files
+
+
+@per_incident
+def events_of(incident: Incident, *kinds: str) -> list[Event]:
+    """Return the events of `kinds` in order of time, those without a time last."""
+    indexes = sorted(chain.from_iterable(_indexes_by_kind(incident).get(kind, ()) for kind in set(kinds)))
+    return list(map(_truncated_events(incident).__getitem__, indexes))
+
+
+@per_incident
+def timed_events_of(incident: Incident, *kinds: str) -> list[TimedEvent]:
+    """Return the events of `kinds` that have a time, in order of time."""
+    return timed_between(events_of(incident, *kinds), -END_OF_TIME, END_OF_TIME)
+
+
+@per_incident
+def _truncated_events(incident: Incident) -> list[Event]:
+    return [event if len(event.text) <= MAX_TEXT_LENGTH else _truncated(event) for event in incident.event_rows]
+
+
+@per_incident
+def _indexes_by_kind(incident: Incident) -> dict[str, list[int]]:
+    kinds = [event.kind for event in incident.event_rows]
+    return grouped(range(len(kinds)), kinds.__getitem__)
+
+
+def _truncated(event: Event) -> Event:
+    """Return an event with its texts cut to MAX_TEXT_LENGTH characters."""
+    reason, value = event.reason and event.reason[:MAX_TEXT_LENGTH], event.value and event.value[:MAX_TEXT_LENGTH]
+    return event._replace(text=event.text[:MAX_TEXT_LENGTH], reason=reason, value=value)
+
+
+@per_incident
+def written_by(incident: Incident, node: str | None, kinds: tuple[str, ...] = _COMMON_KINDS) -> list[Event]:
+    """Return the events of `kinds`, by default a few common ones, in the node's own logs, in order of time."""
+    return _events_by_writer(incident, kinds).get(node, []) if node else []
+
+
+@per_incident
+def _events_by_writer(incident: Incident, kinds: tuple[str, ...]) -> dict[str | None, list[Event]]:
+    return grouped(events_of(incident, *kinds), attrgetter("writer"))
+
+
+@per_incident
+def cluster_events(incident: Incident) -> list[Event]:
+    """Return the events without those of systemd and the kernel, which every machine logs."""
+    return [event for event in incident.event_rows if event.program not in SYSTEM_PROGRAMS]
+
+
+def events_at(incident: Incident, sources: Collection[Source | None]) -> dict[Source, Event]:
+    """Return the events at `sources`, keyed by source."""
+    lines = {source.line for source in sources if source}
+    candidates = ((Source(event.file, event.line), event) for event in incident.event_rows if event.line in lines)
+    return {source: event for source, event in candidates if source in sources}
+
+
+def results_of(incident: Incident, resource: str) -> list[Event]:
+    """Return the results of the operations of `resource`, a name without an instance number, in order of time."""
+    return _events_by_resource(incident, "operation-result").get(resource, [])
+
+
+def events_about(incident: Incident, resources: Iterable[str], *kinds: str) -> list[Event]:
+    """Return the events of `kinds` about `resources`, names without an instance number, in order of time."""
+    return _events_about(incident, frozenset(resources), kinds)
+
+
+@per_incident
+def _events_about(incident: Incident, resources: frozenset[str], kinds: tuple[str, ...]) -> list[Event]:
+    events = [
+        event for name in resources for kind in kinds for event in _events_by_resource(incident, kind).get(name, ())
+    ]
+    return sorted(events, key=lambda event: (time_or_end(event), file_order(event.file), event.line))
+
+
+@per_incident
+def _events_by_resource(incident: Incident, kind: str) -> dict[str | None, list[Event]]:
+    return grouped(events_of(incident, kind), lambda event: event.resource and base_name(event.resource))
+
+
+@per_incident
+def failed_by_resource(incident: Incident) -> dict[str, list[FailedOperation]]:
+    """Return the failed operations of each resource, by its name without an instance number."""
+    return grouped(incident.failed_operations, lambda failed: base_name(failed.resource))
+
+
+def first_event_about(
+    incident: Incident,
+    resources: Iterable[str],
+    kinds: tuple[str, ...],
+    since_us: int | None,
+    node_or_value: str | None = None,
+) -> Event | None:
+    """Return the first event of `kinds` about `resources` from `since_us` on, in the most detailed log that has one.
+
+    With `node_or_value`, only events with this node or value count.
+    """
+    for events in _events_by_log_rank(incident, frozenset(resources), kinds, node_or_value):
+        first = 0 if since_us is None else bisect_left(events, since_us - SECOND, key=time_or_end)
+        if first < len(events):
+            return events[first]
+    return None
+
+
+@per_incident
+def _events_by_log_rank(
+    incident: Incident, resources: frozenset[str], kinds: tuple[str, ...], node_or_value: str | None
+) -> list[list[Event]]:
+    events = (
+        event for event in _events_about(incident, resources, kinds) if node_or_value in (None, event.node, event.value)
+    )
+    by_rank = grouped(events, lambda event: file_rank(event.file))
+    return [by_rank[rank] for rank in sorted(by_rank)]
+
+
+def time_or_end(row: MaybeTimed) -> int:
+    """Return the sort key of an event or another row: its time, or the end of time if it has none."""
+    return END_OF_TIME if row.time_us is None else row.time_us
+
+
+def has_time(event: Event) -> TypeGuard[TimedEvent]:
+    """Say whether the line of an event has a time."""
+    return event.time_us is not None
+
+
+def has_time_and_node(event: Event) -> TypeGuard[NodeEvent]:
+    """Say whether an event has a time, and the node that it is about is known."""
+    return event.time_us is not None and bool(event.node)
+
+
+def has_time_and_writer(event: Event) -> TypeGuard[WriterEvent]:
+    """Say whether an event has a time, and the node that logged it is known."""
+    return event.time_us is not None and bool(event.writer)
+
+
+def between(events: list[AnyEvent], begin_us: int, end_us: int) -> list[AnyEvent]:
+    """Return the events from `begin_us` to `end_us`; `events` must be sorted by time."""
+    return events[bisect_left(events, begin_us, key=time_or_end) : bisect_right(events, end_us, key=time_or_end)]
+
+
+def timed_between(events: list[AnyEvent], begin_us: int, end_us: int) -> list[TimedEvent]:
+    """Like `between`, but never with the events without a time, which are sorted at END_OF_TIME."""
+    return cast("list[TimedEvent]", between(events, begin_us, min(end_us, END_OF_TIME - 1)))
+
+
+def logged_by(incident: Incident, node: str | None, begin_us: int, end_us: int, *kinds: str) -> list[TimedEvent]:
+    """Return the events of `kinds` that a node itself logged from `begin_us` to `end_us`."""
+    return [event for event in timed_between(events_of(incident, *kinds), begin_us, end_us) if event.writer == node]
+
+
+def logged_during(incident: Incident, node: str | None, span: tuple[int, int] | None, *kinds: str) -> list[Event]:
+    """Return the events of `kinds` that a node logged in the span of a fact, an episode or a trouble."""
+    if not span:
+        return []
+    return [event for event in between(events_of(incident, *kinds), *span) if event.writer == node]
+
+
+def logged_about(incident: Incident, node: str | None, begin_us: int, end_us: int, *kinds: str) -> list[TimedEvent]:
+    """Return the events of `kinds` that any node logged about a node from `begin_us` to `end_us`."""
+    return [event for event in timed_between(events_of(incident, *kinds), begin_us, end_us) if event.node == node]
+
+
+def any_between(times: list[int], first: int, last: int) -> bool:
+    """Say whether any of `times`, which are in order, is from `first` to `last`."""
+    index = bisect_left(times, first)
+    return index < len(times) and times[index] <= last
+
+
+def quotes(incident: Incident, sources: Iterable[Source | Event | None]) -> tuple[Evidence, ...]:
+    """Return the lines at `sources` as evidence, without duplicates and unreadable lines."""
+    distinct_sources = dict.fromkeys(Source(source.file, source.line) for source in sources if source is not None)
+    return tuple(evidence for evidence in map(incident.quotes.evidence, distinct_sources) if evidence.text)
+
+
+@lru_cache(maxsize=1024)
+def file_rank(name: str) -> int:
+    """Return the rank of a log by its file name: the detail log ranks before syslog."""
+    base = name.rsplit("/", 1)[-1]
+    return next((rank for rank, log_name in enumerate(_LOGS_BY_DETAIL) if log_name in base), len(_LOGS_BY_DETAIL))
+
+
+def distinct_events(events: Iterable[AnyEvent]) -> list[AnyEvent]:
+    """Return the events without those that repeat the same message of another file, in order of time."""
+    distinct: list[AnyEvent] = []
+    # Message -> second -> calls of the executor: a second start soon after the first has another call.
+    seen_calls: dict[object, dict[int | None, set[int | None]]] = defaultdict(dict)
+    for event in _most_detailed_first(events):
+        attribute = event.reason if event.kind == "attribute-changed" else None
+        seconds, call = seen_calls[_MESSAGE_KEY(event), attribute], event.call
+        second = None if event.time_us is None else round(event.time_us / SECOND)
+        near_seconds = (None,) if second is None else (second, second - 1, second + 1)
+        for near in near_seconds:
+            # A line without a call id matches any call.
+            if near in seconds and (call is None or None in seconds[near] or call in seconds[near]):
+                break
+        else:
+            seconds.setdefault(second, set()).add(call)
+            distinct.append(event)
+    return sorted(distinct, key=time_or_end)
+
+
+def _most_detailed_first(events: Iterable[AnyEvent]) -> Iterator[AnyEvent]:
+    """Return the events file by file, those of the most detailed log first."""
+    by_file = grouped(events, attrgetter("file"))
+    files = sorted(by_file, key=lambda name: (file_rank(name), file_order(name)))
+    return chain.from_iterable(sorted(by_file[file], key=attrgetter("line")) for file in files)
+
+
+class TimeIndex(Generic[Row]):
+    """An interval index: finds the rows whose time span, ends included, overlaps a given span."""
+
+    def __init__(self, rows: Iterable[Row], span_of: Callable[[Row], tuple[int, int]]) -> None:
+        self._rows = list(rows)
+        self._spans = sorted((*span_of(row), number) for number, row in enumerate(self._rows))
+        self._begins = [begin_us for begin_us, _, _ in self._spans]
+        self._latest_ends = list(accumulate((end_us for _, end_us, _ in self._spans), max))
+
+    def overlapping(self, begin_us: int, end_us: int) -> list[Row]:
+        """Return the rows that overlap the span, in their original order."""
+        spans = self._spans[bisect_left(self._latest_ends, begin_us) : bisect_right(self._begins, end_us)]
+        if not spans:
+            return []
+        return [self._rows[number] for number in sorted(number for _, end, number in spans if end >= begin_us)]
+
+    def touches(self, begin_us: int, end_us: int) -> bool:
+        """Say whether any row overlaps the span, in logarithmic time."""
+        return bisect_left(self._latest_ends, begin_us) < bisect_right(self._begins, end_us)

@@ -1,0 +1,125 @@
+"""Looks up the test results in needs.txt: each account's access to a path on a node, and the targets of symlinks."""
+
+import re
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import Need, PathStatus
+from ha_report.cluster.nodes.node_paths import cluster_links, cluster_mounts, is_below
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.files.needed_paths import PATH_KINDS, with_parents
+from ha_report.times import SECOND
+
+# The letters in the result of `NeedTests.access`.
+EXISTS, DIRECTORY, SOCKET, NOT_EMPTY, REMOTE = "e", "d", "S", "s", "n"
+
+
+class Ownership(NamedTuple):
+    """The owner, mode and times of a tested path."""
+
+    owner: str
+    group: str
+    mode: str  # in octal
+    modified_s: int
+    created_s: int  # 0: the file system does not record it
+    source: Source
+
+    @property
+    def rights(self) -> str:
+        """Owner, group and mode, such as "root:adm 640"."""
+        return f"{self.owner}:{self.group} {self.mode}"
+
+
+class NeedTests:
+    """The results of the tests that the collector ran on one node."""
+
+    def __init__(self, incident: Incident, node: str) -> None:
+        rows = [row for row in system_of(incident, node).needs if row.resource == "-"]
+        self._rows = {(row.kind, row.word(0)): row for row in rows}
+        self._access = {(row.word(0), row.word(1)): row for row in rows if row.kind == "access"}
+        self._cluster_paths = (*cluster_mounts(incident), *cluster_links(incident))
+
+    def row(self, kind: str, subject: str) -> Need | None:
+        """Return the result of the test `kind` for a path or name."""
+        return self._rows.get((kind, subject))
+
+    def access(self, path: str, account: str = "root") -> str:
+        """Return the letters of the tests of test(1) that passed: "-" if none did, and "" if the path was not tested."""
+        row = self._access.get((path, account))
+        return row.word(2) if row else ""
+
+    def source(self, path: str, account: str = "root") -> Source | None:
+        """Return the line with the result of `access`."""
+        row = self._access.get((path, account))
+        return row.source if row else None
+
+    def first_missing(self, path: str) -> str | None:
+        """Return the first part of a path that does not exist."""
+        return next((part for part in with_parents(path) if self.access(part) == "-"), None)
+
+    def ownership(self, path: str) -> Ownership | None:
+        """Return who owns a path."""
+        row = self.row("status", path)
+        if not row:
+            return None
+        return Ownership(
+            owner=row.word(1),
+            group=row.word(2),
+            mode=row.word(3),
+            modified_s=row.number(4),
+            created_s=row.number(5),
+            source=row.source,
+        )
+
+    def status(self, path: str) -> PathStatus | None:
+        """Return what the tests show of a path; None if it was not tested, or the cluster provides it."""
+        letters, source = self.access(path), self.source(path)
+        if source is None or REMOTE in letters or self.is_provided(path):
+            return None
+        if letters == "-":
+            return PathStatus(path, exists=False, source=source)
+        status = PathStatus(path, exists=True, source=source, kind="directory" if DIRECTORY in letters else "file")
+        if "r" in letters and NOT_EMPTY not in letters and SOCKET not in letters:
+            status = status._replace(size=0)
+        row = self.ownership(path)
+        if row is None or not re.fullmatch("[0-7]{1,4}", row.mode):
+            return status
+        return status._replace(
+            source=row.source,
+            owner=row.owner,
+            group=row.group,
+            mode=int(row.mode, 8),
+            modified_us=row.modified_s * SECOND,
+        )
+
+    def real_path(self, path: str) -> str:
+        """Return a path with its symbolic links resolved."""
+        for part in reversed(with_parents(path)):
+            if link := self.row("link", part):
+                return link.word(1) + path.removeprefix(part)
+        return path
+
+    def is_provided(self, path: str) -> bool:
+        """Say whether the cluster provides a path, by mounting its file system or by creating a symlink."""
+        return is_below(path, *self._cluster_paths) or is_below(self.real_path(path), *self._cluster_paths)
+
+
+@per_incident
+def need_tests_on(incident: Incident, node: str) -> NeedTests:
+    """Return the collector's test results for a node."""
+    return NeedTests(incident, node)
+
+
+@per_incident
+def are_needs_tested(incident: Incident, resource: str, home: str, spare: str) -> bool:
+    """Say whether both nodes recorded a resource's requirements, and tested all paths that it uses on `home`."""
+    paths = [need.word(0) for need in needs_of(incident, home, resource, *PATH_KINDS)]
+    for node in (home, spare):
+        tests = need_tests_on(incident, node)
+        if not (needs_of(incident, node, resource, "service") and tests.row("end", "needs")):
+            return False
+        if paths and not (tests.row("end", "tests") and all(map(tests.access, paths))):
+            return False
+    return True

@@ -1,0 +1,184 @@
+"""When each machine was booted, and the last lines that it wrote before.
+
+The kernel logs its version first.  A container has no kernel log: there the journal's list of boots counts, or that the
+journal starts again after a shutdown.
+"""
+
+from bisect import bisect_left
+from collections.abc import Iterator
+from math import inf
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, time_or_end, timed_between, written_by
+from ha_report.cluster.grouping import in_runs
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.model.node_system import ListedBoot, SystemFacts
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.time_tolerances import BEFORE_KERNEL_BANNER_S, KERNEL_REPLAYED, ROUNDING, SAME_BOOT
+from ha_report.history.time_bounds import last_of
+from ha_report.logs.lines.timestamps import DAY_S, second_of_day_in
+from ha_report.times import SECOND
+
+_TAIL_LINES = 120
+_MAX_EARLY_LINES = 1000  # that programs log during a boot, before the kernel's buffer is copied to the log
+_HOUR_S = 3600
+
+
+class Boot(NamedTuple):
+    """A start of a machine."""
+
+    node: str
+    time_us: int
+    source: Source
+    kernel: str | None
+    previous_us: int = 0  # time of the previous boot; 0 if the files do not show it
+    last_us: int | None = None  # time of the last line before the boot
+    tail: tuple[Evidence, ...] = ()  # the lines that precede the boot in the same log
+    until_us: int = 0  # until when the machine is known to have stayed up
+
+
+@per_incident
+def boots_by_node(incident: Incident) -> dict[str, list[Boot]]:
+    """Return the boots of each machine in the time of the logs, in order."""
+    nodes = [event.writer for event in events_of(incident, "booted", "machine-stopping")]
+    nodes += [file.node for file in incident.facts if isinstance(file.facts, SystemFacts) and file.facts.boots]
+    by_node = {node: _node_boots(incident, node) for node in dict.fromkeys(nodes) if node}
+    return {node: boots for node, boots in by_node.items() if boots}
+
+
+def next_boot(incident: Incident, node: str, time_us: int) -> Boot | None:
+    """Return the first boot of a node from a time on."""
+    boots = boots_by_node(incident).get(node, [])
+    index = bisect_left(boots, time_us, key=lambda boot: boot.time_us)
+    return boots[index] if index < len(boots) else None
+
+
+@per_incident
+def without_pacemaker_since(incident: Incident, node: str) -> float:
+    """Return when a machine last booted, if its log shows that only corosync has started since; else infinity."""
+    if not (boots := boots_by_node(incident).get(node)):
+        return inf
+    boot_us = boots[-1].time_us - ROUNDING
+    node_events = written_by(incident, node, ("stack-started", "controller-state", "operation-result"))
+    programs = {event.program for event in between(node_events, boot_us, END_OF_TIME)}
+    return boot_us if programs == {"corosync"} and any(event.program != "corosync" for event in node_events) else inf
+
+
+def _node_boots(incident: Incident, node: str) -> list[Boot]:
+    journal_boots = _listed_boots(incident, node)
+    starts = sorted(_boot_reports(incident, node, journal_boots), key=lambda start: start.time_us)
+    boots: list[Boot] = []
+    for reports in in_runs(starts, _is_same_boot):
+        previous_us = boots[-1].time_us if boots else 0
+        with_tails = [_with_tail(incident, start._replace(previous_us=previous_us)) for start in reports]
+        boot = max(with_tails, key=lambda report: (bool(report.tail), report.kernel is not None))
+        boot = boot._replace(
+            kernel=next((report.kernel for report in reports if report.kernel), None),
+            last_us=boot.last_us or last_of(*(report.last_us for report in reports)),
+        )
+        if boots:
+            boots[-1] = boots[-1]._replace(until_us=boot.last_us or 0)
+        boots.append(boot._replace(until_us=_last_seen_up_us(incident, node)))
+    return boots
+
+
+def _listed_boots(incident: Incident, node: str) -> list[ListedBoot]:
+    """Return the boots in the lists of the journal and of wtmp, each once."""
+    boots: list[ListedBoot] = []
+    for row in sorted(system_of(incident, node).boots, key=lambda row: (row.first_us, row.last_us is None)):
+        if not boots or not _is_listed_again(boots[-1], row):
+            boots.append(row)
+    return boots
+
+
+def _is_listed_again(earlier: ListedBoot, row: ListedBoot) -> bool:
+    is_within = row.last_us is None and earlier.last_us is not None and row.first_us < earlier.last_us
+    return is_within or row.first_us == earlier.first_us
+
+
+def _boot_reports(incident: Incident, node: str, journal_boots: list[ListedBoot]) -> Iterator[Boot]:
+    """Yield a Boot for each line that shows one.  Several lines can show the same boot."""
+    kernel_starts, journal_starts = (written_by(incident, node, (kind,)) for kind in ("booted", "journal-started"))
+    boot_events = timed_between(kernel_starts, 0, END_OF_TIME)
+    if not boot_events:
+        for stop in timed_between(written_by(incident, node, ("machine-stopping",)), 0, END_OF_TIME):
+            boot_events += timed_between(journal_starts, stop.time_us, END_OF_TIME)[:1]
+    begin_us, end_us = incident.gathered_since_us, incident.window_us[1]
+    for before, row in zip([None, *journal_boots], journal_boots, strict=False):
+        if (before or kernel_starts) and begin_us and end_us and begin_us <= row.first_us <= end_us + SAME_BOOT:
+            yield Boot(node, row.first_us, row.source, None, last_us=before.last_us if before else None)
+            if not kernel_starts:
+                boot_events += timed_between(journal_starts, row.first_us, row.first_us + KERNEL_REPLAYED)[:1]
+    for boot_event in dict.fromkeys(boot_events):
+        if not _has_wrong_clock(incident, boot_event):
+            yield Boot(node, boot_event.time_us, Source(boot_event.file, boot_event.line), boot_event.value)
+
+
+def _has_wrong_clock(incident: Incident, boot_event: TimedEvent) -> bool:
+    """Say whether a machine booted with a clock that was behind: its log has later times in earlier lines."""
+    events = written_by(incident, boot_event.writer)
+    index = bisect_left(events, boot_event.time_us + ROUNDING, key=time_or_end)
+    return any(
+        event.file == boot_event.file and event.line < boot_event.line for event in events[index : index + _TAIL_LINES]
+    )
+
+
+def _is_same_boot(reports: list[Boot], start: Boot) -> bool:
+    in_file = [boot for boot in reports if boot.source.file == start.source.file]
+    if not in_file:
+        return start.time_us - reports[0].time_us <= SAME_BOOT
+    max_delay_us = KERNEL_REPLAYED if start.kernel else 0
+    return start.time_us - in_file[0].time_us <= max_delay_us
+
+
+def _with_tail(incident: Incident, boot: Boot) -> Boot:
+    """Add to a boot the lines of its machine that precede it in the log."""
+    near = _with_tail_within(incident, boot, _TAIL_LINES)
+    if near.tail:
+        return near
+    return _with_tail_within(incident, boot, _MAX_EARLY_LINES + _TAIL_LINES)
+
+
+def _with_tail_within(incident: Incident, boot: Boot, distance: int) -> Boot:
+    file, line = boot.source
+    if not incident.quotes.line_count(file):
+        return boot
+    *lines, first = incident.quotes.line_range(file, max(line - distance, 1), line) or [Evidence(file, line, "")]
+    host, booted_s = incident.fields_of(first.text).node, second_of_day_in(first.text)
+    if booted_s is None:
+        return boot
+    seconds = {
+        row: second
+        for row in lines
+        if (second := second_of_day_in(row.text)) is not None and incident.fields_of(row.text).node == host
+    }
+    lines = list(seconds)
+    while lines:
+        silence_s = (booted_s - seconds[lines[-1]]) % DAY_S
+        if not (boot.kernel and (silence_s <= BEFORE_KERNEL_BANNER_S or silence_s > DAY_S - BEFORE_KERNEL_BANNER_S)):
+            is_time_certain = _date_text(lines[-1]) == _date_text(first) or booted_s < silence_s < _HOUR_S
+            last_us = (boot.time_us // SECOND - silence_s) * SECOND if is_time_certain else None
+            return boot._replace(tail=tuple(lines[-_TAIL_LINES:]), last_us=last_us)
+        lines.pop()
+    return boot
+
+
+def _date_text(line: Evidence) -> str:
+    return line.text.partition(":")[0][:-2]
+
+
+@per_incident
+def _last_seen_up_us(incident: Incident, node: str) -> int:
+    """Return until when the machine is known to be up: to the end, if a collector found its cluster stopped."""
+    node_files = [file for file in incident.inputs if file.node == node]
+    if any(file.marks_stopped_cluster for file in node_files):
+        return END_OF_TIME
+    ends = (file.last_time_us for file in node_files if file.last_time_us and incident.quotes.line_count(file.path))
+    return max(ends, default=0)
+
+
+def has_booted_since(incident: Incident, node: str, time_us: int | None) -> bool:
+    """Say whether a machine is known to have booted after a time."""
+    return time_us is not None and any(boot.time_us > time_us for boot in boots_by_node(incident).get(node, ()))

@@ -1,0 +1,163 @@
+"""Groups the lines in which nodes report the loss of another node, so that each group is one departure."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
+    between,
+    distinct_events,
+    events_of,
+    has_time,
+    logged_by,
+    time_or_end,
+    timed_between,
+    written_by,
+)
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.membership_changes import (
+    LOST_STATES,
+    MEMBER_STATES,
+    corosync_only_changes,
+    member_changes_in,
+    node_names,
+    second_losses,
+)
+from ha_report.cluster.nodes.remote_nodes import remote_nodes, states_of_remote
+from ha_report.cluster.time_tolerances import (
+    CLOCK_SKEW,
+    LOSS_REPORTED,
+    NEW_MEMBERSHIP,
+    ONE_MOMENT,
+    ROUNDING,
+    SHUTDOWN_ESCALATION,
+)
+
+_DAEMONS_WITH_PEER_CACHE = ("attrd", "cib", "stonith-ng", "pacemaker-attrd", "pacemaker-based", "pacemaker-fenced")
+
+
+class DepartureReports(NamedTuple):
+    """The reports of one departure, with the times of the node's previous and next join."""
+
+    node: str
+    reports: list[TimedEvent]
+    since_us: int
+    back_us: int | None
+
+
+def departure_reports(incident: Incident) -> Iterator[DepartureReports]:
+    """Yield the reports of each departure, with the times of the node's previous and next join."""
+    by_node: dict[str, list[TimedEvent]] = defaultdict(list, {node: [] for node in sorted(remote_nodes(incident))})
+    reported = _node_state_events(incident)
+    for event in sorted([*reported, *corosync_only_changes(incident, reported)], key=time_or_end):
+        if event.node and event.node != event.writer and has_time(event) and "remote_cache" not in event.text:
+            by_node[event.node].append(event)
+    for node, events in by_node.items():
+        states = states_of_remote(incident, node, events) if node in remote_nodes(incident) else events
+        yield from _group_reports(incident, node, states)
+
+
+def _group_reports(incident: Incident, node: str, states: list[TimedEvent]) -> Iterator[DepartureReports]:
+    reports: list[TimedEvent] = []
+    since_us, is_away = 0, True
+    for event in states:
+        time_us = event.time_us
+        if event.value in LOST_STATES and "previous=unknown" in event.text:
+            is_away = True  # it was fenced before it had joined
+        elif event.value in LOST_STATES and not _is_single_daemon_restart(incident, event, states):
+            if reports and _is_new_departure(incident, node, reports, event):
+                yield DepartureReports(node, reports, since_us, None)
+                reports, since_us = [], reports[-1].time_us + 1
+            reports.append(event)
+        elif event.value in MEMBER_STATES and reports and _has_rejoined(incident, reports, event):
+            yield DepartureReports(node, reports, since_us, time_us)
+            reports, since_us, is_away = [], time_us, False
+        elif event.value in MEMBER_STATES and is_away and not reports:
+            since_us, is_away = time_us, False
+    if reports:
+        yield DepartureReports(node, reports, since_us, None)
+
+
+def _has_rejoined(incident: Incident, reports: list[TimedEvent], event: TimedEvent) -> bool:
+    """Say whether a node joined after its loss.  One that restarted before it was missed leaves and joins at once."""
+    time_us = event.time_us
+    has_peer_cache = event.program in _DAEMONS_WITH_PEER_CACHE  # it names a peer only when that has started
+    min_delay_us = ROUNDING if has_peer_cache else ROUNDING + 1
+    if time_us - reports[-1].time_us >= min_delay_us:
+        return True
+    ids = {node_id for node_id, name in node_names(incident).items() if name == event.node}
+    changes = [
+        {state for node_id, state in member_changes_in(other) if node_id in ids}
+        for other in logged_by(incident, event.writer, time_us - CLOCK_SKEW, time_us, "membership")
+    ]
+    later = between(_node_state_events(incident), time_us, time_us + ROUNDING)
+    is_after_all_losses = not any(
+        other.node == event.node
+        and other.value in LOST_STATES
+        and all(other.writer != report.writer for report in reports)
+        for other in later
+    )
+    return {"member", "lost"} in changes and is_after_all_losses
+
+
+@per_incident
+def _node_state_events(incident: Incident) -> list[Event]:
+    events = events_of(incident, "node-state")
+    return sorted(dict.fromkeys([*distinct_events(events), *distinct_events(second_losses(events))]), key=time_or_end)
+
+
+def _is_single_daemon_restart(incident: Incident, report: TimedEvent, states: list[TimedEvent]) -> bool:
+    """Say whether only one daemon of a node restarted: its counterparts on other nodes then report the node lost."""
+    if report.program not in _DAEMONS_WITH_PEER_CACHE:
+        return False
+    time_us = report.time_us
+    if between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + ROUNDING):
+        return False
+    near = between(states, time_us - NEW_MEMBERSHIP, time_us + LOSS_REPORTED)
+    is_only_reporter = all(event.program == report.program for event in near if event.value in LOST_STATES)
+    later = (event for event in between(near, time_us, END_OF_TIME) if event.value in MEMBER_STATES)
+    return is_only_reporter and any((event.writer, event.program) == (report.writer, report.program) for event in later)
+
+
+def _is_new_departure(incident: Incident, node: str, reports: list[TimedEvent], event: TimedEvent) -> bool:
+    """Say whether `event` reports a later departure than `reports`.
+
+    That is so if it is much later, if the node has restarted, or if the node kept running in another partition.
+    """
+    time_us, last_us = event.time_us, reports[-1].time_us
+    if time_us - last_us <= NEW_MEMBERSHIP:
+        return False
+    until_us = time_us - NEW_MEMBERSHIP
+    starts = between(written_by(incident, node, ("stack-started",)), last_us, until_us)
+    has_restarted = bool(starts) and time_us - last_us > LOSS_REPORTED
+    is_new_reporter = all(report.writer != event.writer for report in reports)
+    has_kept_running = is_new_reporter and peer_losses(
+        incident, node, {other.writer for other in reports}, last_us, last_us
+    )
+    return has_restarted or bool(has_kept_running) or time_us - reports[0].time_us > SHUTDOWN_ESCALATION
+
+
+def peer_losses(incident: Incident, node: str, others: set[str | None], time_us: int, end_us: int) -> list[TimedEvent]:
+    """Return the lines in which a node reports the loss of one of `others` around a time, since it last saw them."""
+    kinds = ("node-state", "membership", "node-left-unclean", "stack-started")
+    names = node_names(incident)
+    losses: list[TimedEvent] = []
+    for event in timed_between(
+        written_by(incident, node, kinds), time_us - LOSS_REPORTED, max(end_us, time_us + ONE_MOMENT)
+    ):
+        changes = [(event.node, event.value)] if event.kind == "node-state" else []
+        changes += [(names.get(node_id), state) for node_id, state in member_changes_in(event)]
+        states = {
+            state for name, state in changes if name != node and (name is None or not others.isdisjoint({name, None}))
+        }
+        is_before_loss = event.time_us < time_us - ROUNDING
+        if event.kind == "stack-started" and not is_before_loss:
+            break
+        if is_before_loss and (event.kind == "stack-started" or not states.isdisjoint(MEMBER_STATES)):
+            losses = []
+        elif not states.isdisjoint(LOST_STATES):
+            losses.append(event)
+    return losses

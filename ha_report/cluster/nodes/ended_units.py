@@ -1,0 +1,97 @@
+"""Units of systemd: which of them the cluster uses, and when they ended."""
+
+import re
+from collections.abc import Iterable, Iterator
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import agent_of, configured_resources, machine_facts
+from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, events_of, logged_by, timed_between
+from ha_report.cluster.model.core import Event, OcfRc
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.time_tolerances import UNIT_REPORTED
+from ha_report.files.safe_regex import lazy_compile
+
+_UNIT = lazy_compile(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
+_CLUSTER_UNITS = lazy_compile(
+    r"(?i)corosync|pacemaker|heartbeat|pcsd|booth|csync2|hawk|resource-agents|crm_mon|\b(?:sbd|dlm|drbd|cman|lvmlockd|clvmd)\b"
+)
+
+
+def is_about_other_unit(incident: Incident, program: str | None, text: str) -> bool:
+    """Say whether a line from systemd names only units that the cluster does not use.
+
+    The cluster uses its own services, and those of its resources; a resource of an unknown kind may be named after its unit.
+    """
+    units = set(_UNIT.findall(text[:MAX_TEXT_LENGTH])) if program in (None, "systemd", "systemctl") else set()
+    if not units or _CLUSTER_UNITS.search(text):
+        return False
+    return units.isdisjoint(_units_of_resources(incident))
+
+
+@per_incident
+def _units_of_resources(incident: Incident) -> set[str]:
+    agents = [resource.agent for resource in configured_resources(incident)]
+    agents += [resource.agent for snapshot in incident.snapshots for resource in snapshot.resources]
+    names = (
+        agent.partition(":")[2] for agent in agents if agent and agent.startswith(("systemd:", "service:", "lsb:"))
+    )
+    without_agent = {failure.resource for failure in incident.failed_operations if failure.agent is None}
+    words = {word for name in without_agent for word in (name, *re.split(r"[-_:]", name))}
+    return {re.sub(r"@.*|\.(?:service|socket|mount|target)$", "", name) for name in names} | words
+
+
+def unit_exits_found_by_monitors(incident: Incident, results: Iterable[Event]) -> Iterator[tuple[Event, Event, int]]:
+    """Yield each monitor that found a unit stopped, systemd's line about its end, and the time that it went down.
+
+    A unit can end just before its start is reported as a success; it then counts as down from that result on.
+    """
+    ends = events_of(incident, "unit-failed", "unit-stopped")
+    last_results: dict[tuple[str | None, str | None], Event] = {}
+    if not ends:
+        return
+    for result in results:
+        previous = last_results.get((result.resource, result.node))
+        last_results[result.resource, result.node] = result
+        if result.time_us is None:
+            continue
+        is_found_stopped = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms != 0
+        if is_found_stopped and previous and previous.rc == OcfRc.OK and previous.operation in ("start", "monitor"):
+            unit, good_us = unit_name(agent_of(incident, result.base_resource)), previous.time_us or 0
+            since_us = good_us
+            if previous.operation == "start":
+                since_us -= UNIT_REPORTED
+            recent_ends = timed_between(ends, since_us, result.time_us)
+            unit_ends = (
+                end
+                for end in reversed(recent_ends)
+                if (unit_name(f"systemd:{end.value}"), end.writer) == (unit, result.node)
+            )
+            if end := next((end for end in unit_ends if end.kind == "unit-failed" or end.time_us > good_us), None):
+                yield result, end, max(end.time_us, good_us + 1)
+
+
+def kill_of_unit(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> TimedEvent | None:
+    """Return systemd's line that a resource's unit was killed in a period; any unit counts if the agent is unknown."""
+    agent = agent_of(incident, resource)
+    ends = logged_by(incident, node, begin_us, end_us, "unit-failed")
+    kills = (end for end in ends if end.reason_text.startswith("killed"))
+    return next((end for end in kills if agent is None or unit_name(f"systemd:{end.value}") == unit_name(agent)), None)
+
+
+def failed_unit_events(incident: Incident) -> Iterator[Event]:
+    """Yield an event for each unit whose status shows that it failed, worded as systemd would have logged it."""
+    empty_event = Event._make([None] * len(Event._fields))
+    for node, facts in machine_facts(incident):
+        for unit, code, status, (file, line) in facts.ended_units:
+            text = f"{unit}: Main process exited, code={code}, status={status}"
+            yield empty_event._replace(
+                writer=node,
+                node=node,
+                program="systemd",
+                kind="unit-failed",
+                value=unit,
+                text=text,
+                file=file,
+                line=line,
+            )

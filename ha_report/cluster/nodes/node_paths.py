@@ -1,0 +1,125 @@
+"""Looks up and classifies paths on a node, ignoring those on shared storage that is not mounted there."""
+
+from pathlib import PurePosixPath
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import agent_type, configurations, configured_resources, resource_of
+from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.model.node_system import PathStatus
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.files.safe_regex import lazy_compile
+
+_VOLATILE_SUFFIXES = (".pid", ".sock", ".socket", ".lock", ".state")
+_VOLATILE_FOLDERS = ("/run", "/var/run", "/var/lock", "/tmp", "/dev", "/proc", "/sys")  # noqa: S108 - not opened
+_DATA_FOLDERS = ("/var", "/srv")
+_SYSTEM_DIRECTORY = lazy_compile(
+    r"(?:/(?:etc|usr|var|run|tmp|opt|srv|mnt|home|lib|lib64|s?bin|local|share|log|lock|spool|cache|ssl|private))+"
+)
+
+
+def status_of(incident: Incident, node: str, path: str) -> PathStatus | None:
+    """Return the status of a path; None if it was not gathered, or lies on storage that the cluster had not mounted there."""
+    return statuses_of(incident, node).get(path.rstrip("/") or "/")
+
+
+@per_incident
+def statuses_of(incident: Incident, node: str) -> dict[str, PathStatus]:
+    """Return the status of each known path on a node."""
+    system = system_of(incident, node)
+    unmounted = cluster_mounts(incident) - {mount.directory for mount in system.mounts}
+    return {
+        status.path: status
+        for status in system.paths
+        if not any(is_below(status.path, directory) for directory in unmounted)
+    }
+
+
+def cluster_mounts(incident: Incident) -> frozenset[str]:
+    """Return the directories on which the cluster mounts file systems."""
+    return _paths_created_by(incident, "Filesystem", "directory")
+
+
+def cluster_links(incident: Incident) -> frozenset[str]:
+    """Return the symbolic links that the cluster creates."""
+    return _paths_created_by(incident, "symlink", "link")
+
+
+@per_incident
+def _paths_created_by(incident: Incident, agent: str, parameter: str) -> frozenset[str]:
+    return frozenset(
+        path.rstrip("/")
+        for resource in configured_resources(incident)
+        if agent_type(resource.agent) == agent and (path := resource.parameters.get(parameter))
+    )
+
+
+def provider_of(incident: Incident, path: str, consumer: str | None) -> ConfiguredResource | None:
+    """Return the resource, other than `consumer`, that mounts the file system or activates the volume group of a path."""
+    configured = next(configurations(incident), None)
+    excluded = resource_of(incident, consumer) if consumer else None
+    if not configured:
+        return None
+    providers = [
+        (length, resource)
+        for resource in configured.resources
+        if (excluded is None or resource.id != excluded.id) and (length := _provided_length(resource, path))
+    ]
+    return max(providers, key=lambda pair: pair[0])[1] if providers else None
+
+
+def _provided_length(resource: ConfiguredResource, path: str) -> int:
+    """Return the length of the part of a path that a resource provides; 0 if none."""
+    kind, values = agent_type(resource.agent), resource.parameters
+    if kind == "Filesystem" and (directory := values.get("directory", "").rstrip("/")):
+        return len(directory) if PurePosixPath(path).is_relative_to(directory) else 0
+    if kind in ("LVM", "LVM-activate") and (group := values.get("vgname") or values.get("volgrpname")):
+        volume, mapped = values.get("lvname", ""), f"/dev/mapper/{group.replace('-', '--')}-"
+        device_prefixes = (f"/dev/{group}/{volume}", mapped + volume.replace("-", "--"))
+        is_on_device = path in device_prefixes if volume else path.startswith(device_prefixes)
+        if is_on_device:
+            return len(path)
+        return 0
+    return 0
+
+
+def path_ancestors(path: str) -> list[str]:
+    """Return the ancestors of a path from the top down, without "/", and then the path itself."""
+    full_path = PurePosixPath(path)
+    return [str(part) for part in (*reversed(full_path.parents), full_path)][1:]
+
+
+def is_below(path: str, *directories: str) -> bool:
+    """Say whether a path is one of `directories`, or lies in one."""
+    return any(f"{path}/".startswith(f"{directory.rstrip('/')}/") for directory in directories)
+
+
+def is_volatile(path: str) -> bool:
+    """Say whether a path may exist only while a service runs."""
+    return path.endswith(_VOLATILE_SUFFIXES) or is_below(path, *_VOLATILE_FOLDERS)
+
+
+def is_log_path(path: str) -> bool:
+    """Say whether a path is a log or a folder of logs, by its name."""
+    return is_below(path, "/var/log") or path.endswith((".log", ".err", ".out", "_log"))
+
+
+def is_program_path(path: str) -> bool:
+    """Say whether a path is a program, by its folder."""
+    return path.startswith("/") and PurePosixPath(path).parent.name in ("bin", "sbin", "libexec")
+
+
+def has_fixed_content(path: str) -> bool:
+    """Say whether a file should be the same on all nodes, as no service writes to it."""
+    return not (is_volatile(path) or is_log_path(path) or is_below(path, *_DATA_FOLDERS))
+
+
+def owner_and_mode_of(status: PathStatus) -> str | None:
+    """Return owner, group and mode, such as "root:adm 640"."""
+    if status.owner is None or status.mode is None:
+        return None
+    return f"{status.owner}:{status.group or '?'} {status.mode:03o}"
+
+
+def is_system_directory(path: str) -> bool:
+    """Say whether the whole system shares a directory."""
+    return path == "/" or _SYSTEM_DIRECTORY.fullmatch(path) is not None

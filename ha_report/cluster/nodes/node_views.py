@@ -1,0 +1,129 @@
+"""The cluster as each node sees it: its last status output, and the members that corosync and Pacemaker list there.
+
+During a partition each view is that of one side.  A node's view of itself counts more than the views of others.
+"""
+
+from collections import Counter
+from itertools import combinations
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.model.configuration import MembersSeen, StackFacts
+from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Snapshot
+from ha_report.cluster.time_order import is_after, latest_rows
+from ha_report.cluster.time_tolerances import GATHERING_BY_HAND
+
+
+class View(NamedTuple):
+    """A node's view of the cluster: its output of crm_mon or, failing that, its CIB."""
+
+    node: str
+    snapshot: Snapshot
+
+    def state_of(self, node: str) -> str | None:
+        """Return the state in which this view shows `node`, in lower case; None if it does not list the node."""
+        return next((node_state.lowercase_state for node_state in self.snapshot.nodes if node_state.name == node), None)
+
+    @property
+    def shows_itself_as_member(self) -> bool:
+        """Whether the node shows itself as an active member."""
+        state = self.state_of(self.node)
+        return state is not None and state.startswith(ACTIVE_NODE_STATES)
+
+    @property
+    def members(self) -> tuple[str, ...]:
+        """The nodes that it shows as active members."""
+        return tuple(node.name for node in self.snapshot.nodes if node.is_active)
+
+    def is_after(self, time_us: int | None) -> bool:
+        """Return whether it is known to have been made after a time."""
+        return time_us is not None and is_after(self.snapshot, time_us)
+
+    def contradicts(self, other: "View") -> bool:
+        """Return whether this view shows the node of `other` offline, while that node sees itself as a member.
+
+        A node that has never met the other one does not list it, and lacks quorum.
+        """
+        state = self.state_of(other.node)
+        is_missing = self.snapshot.cluster.quorum is False if state is None else "offline" in state
+        return is_missing and other.shows_itself_as_member
+
+
+@per_incident
+def last_views(incident: Incident) -> tuple[View, ...]:
+    """Return the latest status output of each node within the last hour; outputs of no known node count as the DC's."""
+    nodes = {file.path: file.node for file in incident.inputs}
+    outputs = [snapshot for snapshot in incident.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes]
+    outputs = outputs or [cib for cib in incident.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state]
+    # Lists of nodes that were copied without the heading have no time: then all count as simultaneous.
+    last = latest_rows(outputs, GATHERING_BY_HAND) or outputs
+    files = Counter(snapshot.file for snapshot in last)
+    views = {}
+    for output in last:
+        owner = nodes.get(output.file) if files[output.file] == 1 else None
+        if node := owner or _reporting_node(output):
+            views[node] = View(node, output)
+    return tuple(views.values())
+
+
+def _reporting_node(snapshot: Snapshot) -> str | None:
+    """Return the node that printed an output: the DC, or the only node that is online."""
+    if snapshot.cluster.dc:
+        return snapshot.cluster.dc
+    online = [node.name for node in snapshot.nodes if not node.is_offline]
+    return online[0] if len(online) == 1 else None
+
+
+class MembershipView(NamedTuple):
+    """The members that a node sees."""
+
+    node: str
+    seen: MembersSeen
+
+    def is_separate_from(self, other: "MembershipView") -> bool:
+        """Say whether two nodes are in different memberships: each is alone, or no member of one is in the other."""
+        members, others = self.seen.members, other.seen.members
+        if len(members) == len(others) == 1:
+            return True
+        return _are_ids(members) == _are_ids(others) and not set(members) & set(others)
+
+
+def _are_ids(members: tuple[str, ...]) -> bool:
+    return all(member.isdigit() for member in members)
+
+
+@per_incident
+def separate_memberships(incident: Incident) -> tuple[MembershipView, MembershipView] | None:
+    """Return two nodes that run corosync but are not in the same membership; None if none are known."""
+    status_nodes = next((snapshot.nodes for snapshot in reversed(incident.snapshots) if snapshot.nodes), [])
+    members = {node.name for node in status_nodes if node.lowercase_state.startswith(("online", "standby"))}
+    for view, other in combinations(_last_memberships(incident, [node.name for node in status_nodes]), 2):
+        if view.is_separate_from(other) and not {view.node, other.node} <= members:
+            return view, other
+    return None
+
+
+def _last_memberships(incident: Incident, status_names: list[str]) -> tuple[MembershipView, ...]:
+    """Return the last output of each node whose name is known."""
+    names = list(dict.fromkeys([*status_names, *known_nodes(incident)]))
+    views: dict[str, MembershipView] = {}
+    for file in incident.facts:
+        if not isinstance(file.facts, StackFacts):
+            continue
+        for seen in file.facts.members_seen:
+            if node := seen.host or file.node or seen.local_name:
+                name = _node_name_for_host(node, names)
+                views[name] = MembershipView(name, seen)
+    return tuple(views.values())
+
+
+def may_be_same_node(incident: Incident, host: str | None, node: str | None) -> bool:
+    """Say whether `host` can be `node`; it can if either is unknown."""
+    return host is None or node is None or _node_name_for_host(host, [*known_nodes(incident), node]) == node
+
+
+def _node_name_for_host(host: str, names: list[str]) -> str:
+    """Return the name that the cluster has for a host, which a prompt shows without its domain."""
+    matches = [name for name in names if name.partition(".")[0] == host.partition(".")[0]]
+    return host if host in names or len(matches) != 1 else matches[0]

@@ -1,0 +1,57 @@
+"""Finds the operation to which each line of an agent belongs.
+
+An agent logs with its own pid.  The executor logs the same pid when it starts the agent ("rsc:r_ip start[4] (pid 212)") or
+when the agent ends ("r_ip start (call 6, PID 158) exited").  cluster-glue up to 1.0.8 logs no pid: there we take the
+operation that was started last for a resource of that agent.  From resource-agents 3.9.6 on the line names its resource:
+"IPaddr2(r_ip)[158]".
+"""
+
+from collections.abc import Mapping, Sequence
+
+from ha_report.cluster.event_lookups import between, has_time, time_or_end
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.time_tolerances import LONGEST_OPERATION
+
+_KINDS_WITH_PID = ("operation-started", "operation-ended", "agent-timeout", "agent-killed")
+_Runs = dict[tuple[str | None, str | None], list[TimedEvent]]  # the executor's lines, by node and by pid or agent
+
+
+def attribute_agent_lines(events: Sequence[Event], agents: Mapping[str, str]) -> list[Event]:
+    """Return the events, with resource, operation and call added to agents' errors where they can be found.
+
+    `agents` gives the agent of a resource, such as "ocf:heartbeat:IPaddr2".
+    """
+    runs = [event for event in events if event.kind in _KINDS_WITH_PID and has_time(event) and event.resource]
+    runs.sort(key=time_or_end)
+    by_pid = grouped(runs, lambda run: (run.node, run.value))
+    by_agent: _Runs = {}
+    for run in runs:
+        if run.kind == "operation-started" and run.resource and run.resource in agents:
+            by_agent.setdefault((run.node, agents[run.resource].rpartition(":")[2]), []).append(run)
+    return [
+        _with_operation(event, by_pid, by_agent) if event.kind == "agent-error" and has_time(event) else event
+        for event in events
+    ]
+
+
+def _with_operation(event: TimedEvent, by_pid: _Runs, by_agent: _Runs) -> Event:
+    time_us = event.time_us
+    window = time_us - LONGEST_OPERATION, time_us + LONGEST_OPERATION
+    same_pid = between(by_pid.get((event.node, str(event.pid)), []), *window)  # it is named at the start or at the end
+    run = min(same_pid, key=lambda run: abs(run.time_us - time_us), default=None)
+    if run is None and event.resource is None:
+        run = _last_started_run(between(by_agent.get((event.node, event.program), []), *window), event)
+    if run is None or event.resource not in (None, run.resource):
+        return event
+    return event._replace(
+        resource=run.resource, operation=run.operation, interval_ms=run.interval_ms, call=event.call or run.call
+    )
+
+
+def _last_started_run(runs: list[TimedEvent], event: TimedEvent) -> TimedEvent | None:
+    """Return the run that was started last before the event: by the order of lines in one file, else by time."""
+    if earlier_runs := [run for run in runs if run.file == event.file and run.line < event.line]:
+        return max(earlier_runs, key=lambda run: run.line)
+    return max(between(runs, 0, event.time_us), key=time_or_end, default=None)

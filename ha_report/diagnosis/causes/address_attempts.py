@@ -1,0 +1,126 @@
+"""Collects the data on a failed start of an IP address: the agent's messages and the state of the node's network.
+
+Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-agents 1.0 to 4.18.
+"""
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from ha_report.cluster.changes.earlier_settings import parameters_at
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.ip_addresses import is_address
+from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.nodes.node_network import ip_of, network_at
+from ha_report.cluster.operations.folded_failures import agent_answered, agent_message, failures_at, lines_of_agent
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_tolerances import ADDRESS_RESTARTED
+from ha_report.diagnosis.probes.can_start import start_faults
+from ha_report.diagnosis.probes.inquiry import Fault
+from ha_report.files.safe_regex import anchor_leading_runs, lazy_compile
+from ha_report.translation import Phrase
+
+# findif.sh (resource-agents 3.9.4 and later), then the findif program before it.
+NO_ROUTE = lazy_compile(
+    r"Unable to find nic or netmask|Unable to find cidr_netmask|Unable to find nic, or netmask mismatch"
+    r"|More than 1 routes match|Cannot use default route w/o netmask|No route to [0-9a-f:.]+|No interface found"
+    r"|Unable to find nic\b"
+)
+_NO_NIC = lazy_compile(
+    anchor_leading_runs(
+        r'Invalid interface name \[(?P<nic>[^\]]+)\]|Device "(?P<device>[^"]+)" does not exist'
+        r'|(?P<unknown>\S+): unknown interface|Cannot find device "(?P<absent>[^"]+)"'
+    )
+)
+_INVALID_PARAMETER = lazy_compile(
+    r"IP address \[.*\] not valid|Invalid netmask|Bogus netmask|Invalid broadcast|is mandatory|address collision"
+    r"|unrecognized arp_sender|exceeds maximum character|inet prefix is expected"
+)
+FINDIF_FAILED = lazy_compile(r"findif.*failed")
+_FINDIF_RETURN_CODES = (OcfRc.UNKNOWN_ERROR, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM, None)
+ROUTE_FAULT_KINDS = ("no-segment", "interface-down")
+
+
+class Attempt(NamedTuple):
+    """A failed start of an address, with the agent's messages and the fault of the node's network."""
+
+    failure: Failure
+    messages: str  # one per line, with the exit reason last
+    parameters: Mapping[str, str] | None
+    fault: Fault | None
+    had_segment: bool  # the files show an interface of the node in the address's segment
+
+    @property
+    def address(self) -> str | None:
+        """The address to be started."""
+        return (self.parameters or {}).get("ip") or (self.parameters or {}).get("ipv6addr")
+
+    @property
+    def nic(self) -> str | None:
+        """The interface in the parameter nic."""
+        return (self.parameters or {}).get("nic", "").partition(":")[0] or None
+
+    @property
+    def node(self) -> str:
+        """The node, as a sentence names it."""
+        return self.failure.node or Phrase("the node")
+
+    @property
+    def kind(self) -> str | None:
+        """The kind of the fault."""
+        return self.fault.kind if self.fault else None
+
+    @property
+    def missing_nic(self) -> str | None:
+        """The interface that is missing according to the agent."""
+        match = _NO_NIC.search(self.messages)
+        return next(filter(None, match.groups()), None) if match else None
+
+    @property
+    def is_misconfigured(self) -> bool:
+        """Whether a parameter is invalid on any node."""
+        return bool(_INVALID_PARAMETER.search(self.messages)) or (
+            self.address is not None and ip_of(self.address) is None
+        )
+
+
+def attempt_of(incident: Incident, failure: Failure) -> Attempt:
+    """Collect what is known of a failed start of an address."""
+    texts = [text for event in lines_of_agent(incident, failure) for text in (agent_message(event), event.text)]
+    parameters, network = (
+        parameters_at(incident, failure.resource, failure.time_us),
+        network_at(incident, failure.node, failure.time_us),
+    )
+    faults = start_faults(incident, failure.resource, network.node, failure.time_us) if network else ()
+    fault = next((fault for fault in faults if fault.kind in ("no-interface", *ROUTE_FAULT_KINDS)), None)
+    had_segment = network is not None and bool(network.in_segment((parameters or {}).get("ip", "")))
+    return Attempt(failure, "\n".join([*texts, failure.reason]), parameters, fault, had_segment)
+
+
+def may_be_findif(failure: Failure) -> bool:
+    """Say whether findif can be the reason: agents run it for a start, and newer ones for each monitor."""
+    if not is_address(failure) or failure.rc not in _FINDIF_RETURN_CODES or not agent_answered(failure):
+        return False
+    return failure.operation == "start" or (failure.operation == "monitor" and "findif" in failure.reason)
+
+
+def lacks_nic(attempt: Attempt) -> bool:
+    """Say whether the start failed because the node does not have the interface in the parameter nic."""
+    if attempt.is_misconfigured:
+        return False
+    if attempt.missing_nic is not None:
+        return attempt.nic in (attempt.missing_nic, None)
+    return attempt.kind == "no-interface" and not NO_ROUTE.search(attempt.messages)
+
+
+def start_without_nic(incident: Incident, monitor: Failure) -> Failure | None:
+    """Return the start, within a minute after the monitor `monitor`, that failed because the interface was missing."""
+    if not is_address(monitor) or monitor.time_us is None:
+        return None
+    later_failures = (
+        failure
+        for failure in failures_at(incident, monitor.resource, monitor.node)
+        if failure.time_us is not None
+        and 0 <= failure.time_us - monitor.time_us <= ADDRESS_RESTARTED
+        and may_be_findif(failure)
+    )
+    return next((failure for failure in later_failures if lacks_nic(attempt_of(incident, failure))), None)

@@ -1,0 +1,288 @@
+"""Finds problems in the messages of cluster daemons, using the symptoms in `ha_report/knowledge/data/daemons/`."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
+    MAX_TEXT_LENGTH,
+    between,
+    events_of,
+    file_rank,
+    has_time_and_writer,
+    timed_between,
+    written_by,
+)
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.departures import departures
+from ha_report.cluster.nodes.ended_units import failed_unit_events, is_about_other_unit
+from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
+from ha_report.cluster.time_tolerances import (
+    CONSEQUENCE_REPORTED,
+    DAEMON_REACTION_TIME,
+    LATEST_JOIN,
+    START_OR_STOP_NOTICED,
+)
+from ha_report.diagnosis.causes.pasted_lines import unresolved_lines
+from ha_report.diagnosis.causes.symptom_match import has_usable_values
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.knowledge.base import active_site, cached_by_site, daemon_symptoms
+from ha_report.knowledge.model import DAEMON_DOWN, Symptom
+from ha_report.times import SECOND
+from ha_report.wording.phrases import strip_trailing_punctuation
+
+_PROBLEM_LEVELS = ("crit", "error", "warning", None)  # None: the program logs no level
+_PROBLEM_KINDS = ("unexplained", "daemon-warning")
+_NO_DIGITS = str.maketrans("", "", "0123456789")
+_SERVANT = lazy_compile(r"\s*(/\S+?):\s")
+_LOW_LEVEL = lazy_compile(r"\b(?:info|debug|trace)\b")
+_MAX_PROBLEMS = 20  # problems of one kind on one node; a crafted log names thousands of nodes
+
+
+class DaemonProblem(NamedTuple):
+    """A problem on a node, with all its reports."""
+
+    symptom: Symptom
+    node: str | None  # the node that logged it
+    names: Mapping[str, str]  # values in the message
+    events: tuple[Event, ...]  # in order of time, each report once
+    restarted: TimedEvent | None  # the next successful start of the cluster on that node
+    consequences: tuple[Event, ...] = ()  # reports of problems that followed from it
+
+    @property
+    def first_us(self) -> int | None:
+        """Return the time of the first report."""
+        return self.events[0].time_us
+
+    @property
+    def severity(self) -> str:
+        """Return "error", "warning" or "notice"."""
+        if self.symptom.lasting and self.first_us == self.last_us:
+            return "warning"
+        return self.symptom.severity
+
+    @property
+    def last_us(self) -> int | None:
+        """Return the time of the last report."""
+        return self.events[-1].time_us
+
+
+@per_incident
+def daemon_problems(incident: Incident) -> tuple[DaemonProblem, ...]:
+    """Return the problems that daemons report, in order of time, without those that follow from another one."""
+    problems = [problem for problem in _reported_problems(incident) if not _is_expected(incident, problem)]
+    causes = {id(problem): _explaining_problems(problem, problems) for problem in problems}
+    kept = [_with_consequences(problem, problems, causes) for problem in problems if not causes[id(problem)]]
+    return tuple(sorted(kept, key=lambda problem: END_OF_TIME if problem.first_us is None else problem.first_us))
+
+
+def possible_problem_reports(incident: Incident) -> list[Event]:
+    """Return the lines that can report a problem: warnings and worse, and lines of programs that log no level."""
+    return [event for event in incident.event_rows if _may_report_problem(event)]
+
+
+def _may_report_problem(event: Event) -> bool:
+    return event.level in _PROBLEM_LEVELS or event.kind in _PROBLEM_KINDS or event.program == "corosync"
+
+
+def _site_symptom_events(incident: Incident) -> Iterator[Event]:
+    """Yield the remaining events that match a site's own symptom; those apply at every log level."""
+    symptoms = [symptom for symptom in active_site().symptoms if symptom.programs]
+    if not symptoms:
+        return
+    for event in incident.event_rows:
+        if not _may_report_problem(event) and any(
+            event.program in symptom.programs and symptom.search(event.text[:MAX_TEXT_LENGTH]) for symptom in symptoms
+        ):
+            yield event
+
+
+def _reported_problems(incident: Incident) -> list[DaemonProblem]:
+    """Return all reported problems, with equal reports of a node merged."""
+    groups: dict[tuple[object, ...], list[Event]] = defaultdict(list)
+    first_matches: dict[tuple[object, ...], tuple[Symptom, Mapping[str, str]]] = {}
+    counts_by_kind: dict[tuple[str, str | None], int] = defaultdict(int)
+    for event in (
+        *possible_problem_reports(incident),
+        *failed_unit_events(incident),
+        *_site_symptom_events(incident),
+        *_other_pasted_lines(incident),
+    ):
+        match = symptom_of(event.program, event.text[:MAX_TEXT_LENGTH])
+        if match is None or _was_retried(incident, event) or is_about_other_unit(incident, event.program, event.text):
+            continue
+        symptom, names = match
+        kind = symptom.id, event.writer
+        key = (*kind, *sorted({value for name, value in names.items() if name in symptom.title_names}))
+        if key not in groups:
+            counts_by_kind[kind] += 1
+            if counts_by_kind[kind] > _MAX_PROBLEMS:
+                key = (*kind, "others")
+        groups[key].append(event)
+        first_matches.setdefault(key, match)
+    return [_build_problem(incident, *first_matches[key], _deduplicated(events)) for key, events in groups.items()]
+
+
+def _was_retried(incident: Incident, event: Event) -> bool:
+    """Say whether sbd only waited for its disk at boot: Pacemaker, which starts after it, followed."""
+    if not has_time_and_writer(event) or "otherwise retrying" not in event.text:
+        return False
+    starts = between(written_by(incident, event.writer, ("stack-started",)), event.time_us, event.time_us + LATEST_JOIN)
+    return any(start.program == "pacemakerd" for start in starts)
+
+
+def _other_pasted_lines(incident: Incident) -> Iterator[Event]:
+    """Yield the pasted lines that no parser keeps, such as warnings."""
+    for pasted in unresolved_lines(incident):
+        line = pasted.line
+        if pasted.writer and pasted.event is None and not _LOW_LEVEL.search(line.text):
+            unknown = dict.fromkeys(Event._fields)
+            yield Event(**unknown)._replace(  # type: ignore[arg-type]
+                writer=pasted.node, node=pasted.node, program=pasted.writer, kind="daemon-warning",
+                text=pasted.message, file=line.file, line=line.line,
+            )  # fmt: skip
+
+
+def _build_problem(
+    incident: Incident, symptom: Symptom, names: Mapping[str, str], events: tuple[Event, ...]
+) -> DaemonProblem:
+    writer = events[0].writer
+    if "nodeid" in names:
+        number = names["nodeid"]
+        names = {**names, "peer": node_names(incident).get(number) or label_for_node_id(number)}
+    return DaemonProblem(symptom, writer, names, events, _next_successful_start(incident, events[-1]))
+
+
+def _deduplicated(events: Iterable[Event]) -> tuple[Event, ...]:
+    """Return the reports in order of time; for each second only those of the most detailed file."""
+    files: dict[int | None, str] = {}
+    kept = []
+    for event in sorted(events, key=lambda event: (file_rank(event.file), event.file, event.line)):
+        second = None if event.time_us is None else event.time_us // SECOND
+        if second is None or files.setdefault(second, event.file) == event.file:
+            kept.append(event)
+    return tuple(sorted(kept, key=lambda event: END_OF_TIME if event.time_us is None else event.time_us))
+
+
+def _is_expected(incident: Incident, problem: DaemonProblem) -> bool:
+    """Say whether a healthy cluster also logs the problem, or the finding for a lost node covers it."""
+    symptom = problem.symptom
+    excusing_events = events_of(incident, *symptom.expected_near) if symptom.expected_near else []
+    dated_texts = {
+        event.text for event in problem.events if event.time_us is not None
+    }  # `systemctl status` repeats them
+    reports = (
+        event
+        for event in problem.events
+        if event.time_us is not None or not excusing_events or event.text not in dated_texts
+    )
+    unexpected = [event for event in reports if not _is_near(excusing_events, event)]
+    if len(unexpected) < symptom.least or (symptom.down == DAEMON_DOWN and _kept_running(incident, problem.events[-1])):
+        return True
+    return symptom.departure and any(
+        abs(departure.time_us - event.time_us) <= START_OR_STOP_NOTICED
+        for departure in departures(incident)
+        for event in problem.events
+        if event.time_us is not None
+    )
+
+
+def _kept_running(incident: Incident, report: Event) -> bool:
+    """Say whether a process that reported a fatal error nevertheless joined the cluster and kept running."""
+    if not has_time_and_writer(report) or report.pid is None:
+        return False
+    kinds = ("membership", "dc-set", "stack-stopped")
+    soon = between(written_by(incident, report.writer, kinds), report.time_us, report.time_us + DAEMON_REACTION_TIME)
+    later = [event for event in soon if event.file == report.file and event.line > report.line]
+    return any(event.pid == report.pid for event in later) and all(event.kind != "stack-stopped" for event in later)
+
+
+def _is_near(events: list[Event], event: Event) -> bool:
+    return event.time_us is not None and bool(
+        between(events, event.time_us - START_OR_STOP_NOTICED, event.time_us + START_OR_STOP_NOTICED)
+    )
+
+
+def _explaining_problems(problem: DaemonProblem, problems: list[DaemonProblem]) -> list[DaemonProblem]:
+    """Return the problems of the same node that explain this one."""
+    return [
+        other
+        for other in problems
+        if other.node == problem.node and explains(other.symptom, problem.symptom) and _overlaps_in_time(other, problem)
+    ]
+
+
+def explains(cause: Symptom, symptom: Symptom) -> bool:
+    """Say whether `symptom` is a consequence of `cause`."""
+    if not symptom.follows_from(cause):
+        return False
+    symptoms = daemon_symptoms()
+    return not cause.follows_from(symptom) or symptoms.index(cause) < symptoms.index(symptom)
+
+
+def _overlaps_in_time(cause: DaemonProblem, problem: DaemonProblem) -> bool:
+    if cause.first_us is None or problem.first_us is None or cause.last_us is None:
+        return True
+    return cause.first_us - CONSEQUENCE_REPORTED <= problem.first_us <= cause.last_us + CONSEQUENCE_REPORTED
+
+
+def _with_consequences(
+    problem: DaemonProblem, problems: list[DaemonProblem], causes: Mapping[int, list[DaemonProblem]]
+) -> DaemonProblem:
+    consequences = [event for other in problems if problem in causes[id(other)] for event in other.events[:1]]
+    return problem._replace(consequences=tuple(consequences))
+
+
+@cached_by_site(256)
+def _anchors_of(program: str | None) -> tuple[tuple[str, Symptom], ...]:
+    """Return the anchors of a program's symptoms in order, without digits.
+
+    A line without a program can be of any daemon.
+    """
+    symptoms = (symptom for symptom in daemon_symptoms() if program is None or program in symptom.programs)
+    return tuple((words.translate(_NO_DIGITS), symptom) for symptom in symptoms for words in symptom.anchors)
+
+
+@cached_by_site(8192)
+def _candidate_symptoms(program: str | None, text: str) -> tuple[Symptom, ...]:
+    """Return the symptoms that may match a message. `text` has its digits removed, so that results can be cached."""
+    return tuple(dict.fromkeys(symptom for words, symptom in _anchors_of(program) if words in text))
+
+
+def symptom_of(program: str | None, text: str) -> tuple[Symptom, Mapping[str, str]] | None:
+    """Return the first symptom that matches the message, with the values in it."""
+    for symptom in _candidate_symptoms(program, text.translate(_NO_DIGITS)):
+        if (match := symptom.pattern.search(text)) is not None and has_usable_values(symptom, match):
+            names = {**_disk_of_servant(program, text), **match.groupdict()}
+            return symptom, {
+                name: stripped
+                for name, value in names.items()
+                if value and not re.search(r"[{}\0]", value) and (stripped := strip_trailing_punctuation(value))
+            }
+    return None
+
+
+def _disk_of_servant(program: str | None, text: str) -> dict[str, str]:
+    """Return the disk that an sbd servant process names at the start of its message, under the key "disk"."""
+    match = _SERVANT.match(text) if program in (None, "sbd") else None
+    return {"disk": match[1]} if match else {}
+
+
+def _next_successful_start(incident: Incident, last: Event) -> TimedEvent | None:
+    """Return the node's first successful cluster start after `last`."""
+    if last.time_us is None:
+        return None
+    later = timed_between(events_of(incident, "stack-started"), last.time_us + 1, END_OF_TIME)
+    return next(
+        (event for event in later if event.writer == last.writer and _joined_cluster_after(incident, event)), None
+    )
+
+
+def _joined_cluster_after(incident: Incident, start: TimedEvent) -> bool:
+    reports = events_of(incident, "membership", "node-state", "controller-state")
+    joined = between(reports, start.time_us, start.time_us + LATEST_JOIN)
+    return any(event.writer == start.writer for event in joined)

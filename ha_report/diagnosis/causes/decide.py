@@ -1,0 +1,123 @@
+"""Chooses the cause of a trouble."""
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.service_names import VENDOR_AGENTS
+from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, ProgramMessage
+from ha_report.diagnosis.causes.node_causes import node_causes
+from ha_report.diagnosis.causes.preceding_events import failure_before, preceding_job_cause
+from ha_report.diagnosis.causes.probed_causes import probed_causes
+from ha_report.diagnosis.causes.quotations import is_service_reason, testimony_of
+from ha_report.diagnosis.causes.row_causes import row_cause
+from ha_report.diagnosis.causes.symptom_match import FoundSymptom
+from ha_report.diagnosis.causes.symptom_search import symptom_for
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
+from ha_report.results.finding import Basis
+from ha_report.translation import Phrase
+from ha_report.troubles.model import Trouble
+
+# The first of these that a trouble has is its cause.  What is not listed, such as a broken object that no message
+# agrees with, never is.
+PRECEDENCE = (
+    (CauseKind.MACHINE, Basis.CONFIRMED),
+    (CauseKind.SITE_ROW, Basis.STATED),
+    (CauseKind.PROBE, Basis.CONFIRMED),
+    (CauseKind.INSTANCE, Basis.STATED),
+    (CauseKind.ROW, Basis.CONFIRMED),
+    (CauseKind.ROW, Basis.STATED),
+    (CauseKind.RULE, Basis.CONFIRMED),
+    (CauseKind.JOB, Basis.NONE),  # offered only if the service gives no reason
+    (CauseKind.INSTANCE, Basis.QUOTED),
+    (CauseKind.MESSAGE, Basis.QUOTED),
+    (CauseKind.ROW, Basis.QUOTED),
+    (CauseKind.EARLIER, Basis.STATED),
+    (CauseKind.EARLIER, Basis.QUOTED),
+    (CauseKind.INSTANCE, Basis.NONE),
+    (CauseKind.ENDING, Basis.NONE),
+    (CauseKind.ROW, Basis.NONE),
+    (CauseKind.RULE, Basis.STATED),
+    (CauseKind.RULE, Basis.QUOTED),
+    (CauseKind.RULE, Basis.NONE),
+)
+
+
+def decide(
+    incident: Incident, trouble: Trouble, result: Cause, match: FoundSymptom | None = None, nodes: str | None = None
+) -> Decision:
+    """Return the cause of a trouble.
+
+    `result` is the rule's own conclusion, `match` the row that triggered the rule, and `nodes` all nodes with the trouble.
+    """
+    match = match or symptom_for(incident, trouble)
+    is_vendor_instance = trouble.failure is not None and trouble.agent_type in VENDOR_AGENTS
+    if is_vendor_instance:
+        from ha_report.diagnosis.causes import vendor_causes  # noqa: PLC0415 - only for SAP and databases
+
+        match = vendor_causes.deciding_symptom(incident, trouble, match)
+    row, candidates = row_cause(incident, trouble, match, result, nodes) if match else (None, [])
+    said = testimony_of(incident, trouble, row or result)
+    of_instance: list[Cause] = []
+    if is_vendor_instance:
+        said = vendor_causes.with_deciding_error(incident, trouble, said, row)
+        of_instance += vendor_causes.instance_causes(incident, trouble, row or result)
+    if row and said.headline and row.kind is CauseKind.ROW and row.confidence != CERTAIN:
+        row = row._replace(basis=Basis.NONE)  # the service gives another reason
+    probed = probed_causes(incident, trouble, said.to_explain)
+    ending = next((cause for cause in probed if cause.kind is CauseKind.ENDING), row or result)
+    has_reason = any(map(is_service_reason, said.quoted)) or (row is not None and not row.restates)
+    offers = [
+        result,
+        row,
+        *candidates,
+        *node_causes(incident, trouble, has_symptom=row is not None),
+        *probed,
+        *of_instance,
+        _quotation(ending, said.headline),
+        _earlier_cause(incident, trouble, result),
+    ]
+    if not has_reason:
+        offers.append(preceding_job_cause(incident, trouble))
+    considered = tuple(filter(None, offers))
+    return Decision(
+        trouble=trouble,
+        cause=min(considered, key=precedence_of),
+        considered=considered,
+        row=row,
+        reason=said.reason,
+        leads=said.quoted,
+    )
+
+
+def precedence_of(cause: Cause) -> int:
+    """Return the position of a cause in `PRECEDENCE`."""
+    entry = cause.kind, cause.basis
+    return PRECEDENCE.index(entry) if entry in PRECEDENCE else len(PRECEDENCE)
+
+
+def _quotation(ending: Cause, message: ProgramMessage | None) -> Cause | None:
+    """Return the cause that adds a program's words to how the trouble ended."""
+    if not message:
+        return None
+    return ending._replace(kind=CauseKind.MESSAGE, basis=Basis.QUOTED, message=message)
+
+
+def _earlier_cause(incident: Incident, trouble: Trouble, result: Cause) -> Cause | None:
+    """Return the cause of the failure that led to this one: a service that is in trouble often cannot stop, either."""
+    earlier = failure_before(incident, trouble)
+    if earlier is None or result.confidence == CERTAIN:
+        return None
+    cause = decide(incident, earlier, Cause(CauseKind.RULE, Basis.NONE, POSSIBLE, "")).cause
+    if cause.rests_on_rule or cause.restates or cause.confidence == POSSIBLE:
+        return None
+    basis, clause = Basis.QUOTED, Phrase("it had just failed its monitor")
+    if cause.basis.names_cause:
+        basis, clause = Basis.STATED, Phrase("it had just failed its monitor, as {why}", why=cause.clause)
+    elif cause.message is None:
+        return None
+    return cause._replace(
+        kind=CauseKind.EARLIER,
+        basis=basis,
+        confidence=CAUSE_UNKNOWN if result.confidence == CAUSE_UNKNOWN else LIKELY,
+        clause=clause,
+        symptom=None,
+        longer_timeout_may_help=False,
+    )

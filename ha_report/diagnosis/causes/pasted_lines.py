@@ -1,0 +1,299 @@
+"""Finds possible errors of any program in hand-picked excerpts: people paste the lines that they suspect.
+
+Cluster lines and undated lines always count. Other programs' lines count if they are from the time of a trouble, or if
+nothing else was given.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from functools import cache, lru_cache
+from itertools import chain, islice
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.service_names import matches_program_name
+from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS
+from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
+from ha_report.cluster.nodes.ended_units import is_about_other_unit
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.time_tolerances import PASTED_TOGETHER_S, PROGRAM_CLOCKS_S
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.later_recovery import cluster_has_worked, cluster_recovered_after
+from ha_report.knowledge.base import is_harmless
+from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER_DAEMONS
+from ha_report.logs.lines.message_clarity import clarity
+from ha_report.logs.lines.message_form import is_complaint, without_varying_numbers
+from ha_report.logs.lines.pasted_text import pasted_text
+from ha_report.logs.lines.shell_prompt import parse_any_prompt
+from ha_report.logs.lines.timestamps import DAY_S, PartialTimestamp, stamp_of, stamps_of
+from ha_report.times import SECOND
+from ha_report.troubles import from_failures
+
+_WARNING_OR_AGENT = lazy_compile(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
+_ANY_DAY = (0, 0)
+_NO_DIGITS = str.maketrans("", "", "0123456789")
+_MAX_FAILURES = 20  # only lines near the latest failures count
+_NO_TROUBLE = lazy_compile(
+    r"fail[- ]?count|failure-timeout|on-fail|^\s*(?:Hint|Loaded|Active|Process|Main PID): |(?:errors?|failures?|failed)[=: ]+0\b|\bno errors?\b|0 errors|^\s*Failed (?:\w+ )?actions:|^\W*\w*OFFLINE: \[|disables this message|\[<[0-9a-f]{8,16}>\] ",
+    re.IGNORECASE,
+)
+_SCRIPT_ERROR = lazy_compile(r"/(?:\S+/)?(?:resource\.d|init\.d)/\S+: (?:line )?\d+: ")
+# Commands that print a state, a setting or a file. Words such as "failed" in their output are not error messages.
+_SHOWS_STATE = lazy_compile(
+    r"^(?:crm_mon|cibadmin|cat|[ef]?grep|tail|head|less|more|vim?|sed|ls|ps|ip|ss|netstat|df|journalctl|dmesg|corosync-\w+(?:tool|ctl))\b"
+    r"|^(?:pcs|crm) (?:\w+ )?(?:property|constraint|resources?|stonith|nodes|list|describe)(?: +[-|]|$)|\b(?:status|show|config)\b"
+)
+_PROGRAM = lazy_compile(r"(?:sudo +)?(?:/\S{0,200}/)?(?P<command>(?P<program>[a-z][\w.-]*)(?: .*|$))")
+_FILE_VIEWERS = ("cat", "tail", "head", "less", "more", "grep", "egrep")
+_LOG_FILE = lazy_compile(r"(?<![\w.-])([\w.-]{1,80}[._](?:log|err|out|trc)|messages|syslog|ha-log|errorlog)(?![\w/-])")
+# A time near the start marks a log line in any format. In a status output, words precede the times.
+_LEADING_TIME = lazy_compile(r"(?!\s*(?:[*+]|Last |last-|Active: |Current )).{0,32}?(?<!\d)\d\d:\d\d:\d\d")
+_LEVEL_INSIDE = lazy_compile(r"\b(?:ERROR|FATAL|PANIC|ALERT|CRIT(?:ICAL)?)\b|\[(?:error|emerg|crit|alert)\]")
+_DETAILS = lazy_compile(r" \| \w+=.*")  # which Pacemaker adds in its own log: " | nodeid=1 previous=unknown"
+_BELOW_WARNING = lazy_compile(r"[:)]\s+(?:notice|info|debug|trace): ")
+# What an agent printed, or its result.
+_AGENT_OUTPUT = lazy_compile(r"output|std(?:err|out)| \[ (?!input=)|: (?:error|Timed Out)")
+_FILE_AND_LINE = lazy_compile(r"/etc/[\w./-]+:\d+: ")  # as a check of a configuration prints an error
+_SHELL_TRACE = lazy_compile(r"\++ ")  # set -x, as for trace_ra
+_DMESG_PREFIX = lazy_compile(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
+
+
+class PastedLine(NamedTuple):
+    """A line that may report an error."""
+
+    line: Evidence
+    node: str | None
+    writer: str | None  # the resource, or else the program
+    message: str
+    is_sure: bool  # it reports a problem and has a program or level; other lines may be arbitrary text
+    clarity: int
+    agent: str | None = None  # the agent that wrote it, as in "pgsql(r_db)[123]"
+    event: Event | None = None  # the event parsed from it
+    stamp: PartialTimestamp | None = None  # an undated line between dated ones gets the time of the next
+    latest_us: int | None = None  # it was not written after this time
+
+    @property
+    def source(self) -> Source:
+        """Its file and line number."""
+        return Source(self.line.file, self.line.line)
+
+    @property
+    def is_made_by_daemon(self) -> bool:
+        """Whether a daemon or an agent wrote it."""
+        is_cluster_event = self.event is not None and self.event.program not in SYSTEM_PROGRAMS
+        return is_cluster_event or self.agent is not None or self.writer in CLUSTER_DAEMONS
+
+
+@per_incident
+def pasted_lines(incident: Incident) -> list[PastedLine]:
+    """Return the relevant lines: definite errors first, then by clarity."""
+    texts = pasted_text(incident)
+    lines = [line for entry in incident.inputs if texts.get(entry.path) for line in _lines_of(incident, entry)]
+    # corosync warns of its links at every start; the rule on the network reports those that stay down.
+    lines = [line for line in lines if not (line.event and line.event.kind == "link-lost")]
+    if not incident.failed_operations:  # else any line may be its reason
+        lines = [line for line in lines if not is_about_other_unit(incident, line.writer, line.message)]
+    if not lines:
+        return []
+    return sorted(_lines_near_troubles(incident, lines), key=lambda line: (not line.is_sure, -line.clarity))
+
+
+@per_incident
+def unresolved_lines(incident: Incident) -> list[PastedLine]:
+    """Return the `pasted_lines` after which the cluster did not recover, without repeats that differ only in numbers."""
+    distinct_lines: dict[tuple[str | None, ...], PastedLine] = {}
+    for line in pasted_lines(incident):
+        if not cluster_recovered_after(incident, line.source, line.latest_us):
+            distinct_lines.setdefault((line.node, line.writer, without_varying_numbers(line.message)), line)
+    return list(distinct_lines.values())
+
+
+def lines_before(incident: Incident, stamps: Iterable[PartialTimestamp], length_s: int) -> list[PastedLine]:
+    """Return the `pasted_lines` from the `length_s` seconds before any of `stamps`, and the undated ones."""
+    lines, index = pasted_lines(incident), _line_indexes_by_minute(incident)
+    indexes = set(index.get(None, ()))
+    for stamp in stamps:
+        days = {stamp.day, None} if stamp.day else {stamp.day, _ANY_DAY}
+        for minute in range((stamp.second - length_s) // 60, (stamp.second + PROGRAM_CLOCKS_S) // 60 + 1):
+            keys = (PartialTimestamp(minute * 60 % DAY_S, day) for day in days)
+            near = (number for key in keys for number in index.get(key, ()))
+            indexes |= {
+                number for number in near if (lines[number].stamp or stamp).is_near(stamp, length_s, PROGRAM_CLOCKS_S)
+            }
+    return [lines[number] for number in sorted(indexes)]
+
+
+@per_incident
+def _line_indexes_by_minute(incident: Incident) -> dict[PartialTimestamp | None, list[int]]:
+    indexes: dict[PartialTimestamp | None, list[int]] = defaultdict(list)
+    for number, line in enumerate(pasted_lines(incident)):
+        minute = line.stamp and _minute_of(line.stamp)
+        indexes[minute].append(number)
+        if minute:
+            indexes[minute._replace(day=_ANY_DAY)].append(number)
+    return indexes
+
+
+def _lines_near_troubles(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedLine]:
+    """Yield the lines, except those of other programs that are far from any trouble.
+
+    If nothing shows the cluster at work, anything that it logged may be a trouble, and so may the end of the text.
+    """
+    failed = [from_failures.trouble_of_failure(incident, failure) for failure in failures(incident)[-_MAX_FAILURES:]]
+    speakers = frozenset(name for trouble in failed for name in trouble.speakers)
+    is_cluster_active = cluster_has_worked(incident)
+    cluster_stamps = (
+        line.stamp for line in lines if line.is_made_by_daemon and (line.is_sure or not is_cluster_active)
+    )
+    last_stamps = () if is_cluster_active else _last_stamps(incident)
+    stamps = chain(cluster_stamps, last_stamps, *(stamps_of(incident, trouble) for trouble in failed))
+    minutes = {_minute_of(stamp) for stamp in stamps if stamp}
+    is_near = cache(
+        lambda minute: any(minute.is_near(other, PASTED_TOGETHER_S, PASTED_TOGETHER_S) for other in minutes)
+    )
+    for line in lines:
+        is_related = line.is_made_by_daemon or (line.writer and matches_program_name(line.writer.lower(), speakers))
+        if line.stamp is None or is_related or is_near(_minute_of(line.stamp)):
+            yield line
+
+
+def is_at_the_end(incident: Incident, time_us: int | None) -> bool:
+    """Say whether the files contain nothing much later than `time_us`."""
+    return time_us is None or time_us + PASTED_TOGETHER_S * SECOND >= _latest_us(incident)
+
+
+@per_incident
+def _latest_us(incident: Incident) -> int:
+    """Return the last time in the logs, or of a failure or a fencing that a status lists."""
+    times = [incident.window_us[1]]
+    times += [failure.time_us for failure in failures(incident)[-_MAX_FAILURES:]]
+    times += [fencing.time_us for snapshot in incident.snapshots for fencing in snapshot.fencings]
+    return max(filter(None, times), default=0)
+
+
+def _last_stamps(incident: Incident) -> Iterator[PartialTimestamp | None]:
+    """Yield the last time of each file that does not end long before the others."""
+    for entry in incident.inputs:
+        if is_at_the_end(incident, entry.last_time_us):
+            timed = (
+                line for line in reversed(pasted_text(incident).get(entry.path, ())) if _LEADING_TIME.match(line.text)
+            )
+            yield from (stamp_of(line.text) for line in islice(timed, 1))
+
+
+def _minute_of(stamp: PartialTimestamp) -> PartialTimestamp:
+    return stamp._replace(second=stamp.second // 60 * 60)
+
+
+def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
+    is_document = entry.format is not None and not entry.is_log  # of its lines, only errors are messages
+    is_stopped_status = entry.format == CLUSTER_STOPPED  # its error has a finding of its own
+    command = None
+    for line, event, stamp, latest_us in _lines_with_times(incident, entry):
+        text = line.text
+        if (prompt := parse_any_prompt(text.strip())) and (typed := _PROGRAM.match(prompt.command)):
+            command = _writer_of_output(typed["command"], typed["program"])
+            continue
+        kernel = "kernel" if _DMESG_PREFIX.match(text) else None
+        is_log_line = kernel or _LEADING_TIME.match(text)
+        header = incident.fields_of(text)
+        if (is_document and not (header.level or command or is_log_line or _FILE_AND_LINE.match(text))) or (
+            is_stopped_status and not is_log_line
+        ):
+            continue
+        line_clarity = _clarity_of(header.program, text)
+        if not header.message or line_clarity is None:
+            continue
+        shell = command if command in ("pcs", "crm") and not header.has_time else None  # they name a node first
+        resource = base_name(event.resource) if event and event.resource else header.resource
+        writer = resource or shell or header.program or kernel or command
+        names_writer = (
+            header.level
+            or writer
+            or ((is_log_line or _SHELL_TRACE.match(text)) and _LEVEL_INSIDE.search(text))
+            or _SCRIPT_ERROR.match(header.message)
+        )
+        # A program name such as fail2ban is not an error.
+        is_sure = bool(line_clarity and names_writer and (header.level or clarity(header.message)))
+        agent = header.program if header.resource else None
+        yield PastedLine(
+            line,
+            header.node,
+            writer,
+            header.message,
+            is_sure=is_sure,
+            clarity=line_clarity,
+            agent=agent,
+            event=event,
+            stamp=stamp,
+            latest_us=latest_us,
+        )
+
+
+def _lines_with_times(
+    incident: Incident, entry: InputFile
+) -> list[tuple[Evidence, Event | None, PartialTimestamp | None, int | None]]:
+    """Return a file's potentially relevant lines, each with its event, its timestamp and the time of the next event."""
+    events = _events_by_line(incident).get(entry.path, {})
+    lines = pasted_text(incident)[entry.path]
+    first = next((line.line for line in lines if _LEADING_TIME.match(line.text)), lines[-1].line)
+    dated_lines, stamp = [], None
+    latest_us = entry.last_time_us if entry.is_log else None
+    for line in reversed(lines):
+        event, is_timed = events.get(line.line), _LEADING_TIME.match(line.text)
+        if event or not is_timed or _may_be_relevant(line.text.translate(_NO_DIGITS)):
+            if is_timed:
+                stamp = stamp_of(line.text)
+            elif line.line <= first:
+                stamp = None
+            if event and event.time_us:
+                latest_us = event.time_us
+            dated_lines.append((line, event, stamp, latest_us if stamp else None))
+    return dated_lines[::-1]
+
+
+@lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
+def _may_be_relevant(text: str) -> bool:
+    """Say whether a log line is an error or warning, or from an agent: some symptoms match agents' progress messages."""
+    return bool(clarity(text) or is_complaint(text) or _WARNING_OR_AGENT.search(text))
+
+
+@per_incident
+def _events_by_line(incident: Incident) -> dict[str, dict[int, Event]]:
+    first_lines = {file: lines[0].line for file, lines in pasted_text(incident).items() if lines}
+    events_by_file: dict[str, dict[int, Event]] = {file: {} for file in first_lines}
+    for event in incident.event_rows:
+        if event.file in first_lines and event.line >= first_lines[event.file]:
+            events_by_file[event.file][event.line] = event
+    return events_by_file
+
+
+def _clarity_of(program: str | None, text: str) -> int | None:
+    """Return the clarity of a line, or None if it is known to be harmless.
+
+    Pacemaker's routine messages can sound like problems: "Checking for expired actions".
+    """
+    if _NO_TROUBLE.search(text) or is_harmless(text):
+        return None
+    is_routine = program in PACEMAKER_DAEMONS and _BELOW_WARNING.search(text) and not _AGENT_OUTPUT.search(text)
+    return 0 if is_routine else clarity(_DETAILS.sub("", text))
+
+
+def _writer_of_output(command: str, program: str) -> str | None:
+    """Return the source of a command's output: the log that it prints, or the program itself; None for a status command."""
+    if program in _FILE_VIEWERS and (log := _LOG_FILE.search(command)):
+        return log[1]
+    return None if _SHOWS_STATE.search(command) else program
+
+
+@per_incident
+def named_resources(incident: Incident) -> frozenset[str]:
+    """Return the resources that the cluster names.
+
+    Agents' errors are ignored, since people forget to anonymize them.
+    """
+    named = (event.resource for event in incident.event_rows if event.kind != "agent-error")
+    failed = (operation.resource for operation in incident.failed_operations)
+    shown = (state.id for state in incident.resources)
+    return frozenset(base_name(name) for name in chain(named, failed, shown) if name)

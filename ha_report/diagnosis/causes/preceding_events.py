@@ -1,0 +1,137 @@
+"""Explains a failure by what preceded it: an earlier failure, a scheduled job, or the loss of DRBD's connection."""
+
+import posixpath
+from bisect import bisect_left, bisect_right
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.nodes.drbd_status import STANDALONE, drbd_connections
+from ha_report.cluster.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
+from ha_report.cluster.operations.folded_failures import failures, failures_at, failures_of_resource
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_tolerances import MIN_SERVICE_UPTIME, STOP_FOLLOWS_MONITOR
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.causes.service_endings import service_end
+from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.history.run_intervals import run_intervals_of
+from ha_report.knowledge.confidence import LIKELY
+from ha_report.results.finding import Aspect, Basis, Part
+from ha_report.times import microseconds
+from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
+from ha_report.troubles.model import Trouble
+from ha_report.wording.phrases import shortened
+
+_MAX_COMPARED_FAILURES = 5
+
+
+def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
+    """Return the failed monitor that made the cluster run a stop."""
+    if trouble.operation != "stop" or trouble.period is None:
+        return None
+    begin_us, end_us = trouble.period
+    monitors = filter(is_recurring_monitor, failures_at(incident, trouble.resource, trouble.node))
+    recent_monitors = (
+        monitor
+        for monitor in monitors
+        if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _failure_times_us(monitor))
+    )
+    return next((from_failures.trouble_of_failure(incident, monitor) for monitor in recent_monitors), None)
+
+
+def _failure_times_us(failure: Failure) -> list[int]:
+    return [microseconds(run.time) for run in failure.operations if run.time is not None]
+
+
+@per_incident
+def preceding_job_cause(incident: Incident, trouble: Trouble) -> Cause | None:
+    """Return the job that ran right before each of several failures of a monitor."""
+    failure = trouble.failure
+    if failure is None or not is_recurring_monitor(failure):
+        return None
+    recent = failures_at(incident, failure.resource, failure.node)[-_MAX_COMPARED_FAILURES:]
+    monitors = list(dict.fromkeys((failure, *filter(is_recurring_monitor, recent))))
+    if len(monitors) == len(failure.operations) == 1:
+        return None
+    common = _suspected_jobs(incident, failure)
+    common = [name for name in common if all(name in _jobs_before_each_run(incident, other) for other in monitors)]
+    if not common:
+        return None
+    jobs_per_failure = [
+        {job.name: job.line for job in jobs} for other in monitors for jobs in jobs_before(incident, other)
+    ]
+    proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in jobs_per_failure}.values())
+    words = {"job": shortened(common[0]), "node": trouble.node, "resource": trouble.resource, "count": len(proof)}
+    if len(proof) == 1 or len(common) > 1:
+        return None
+    sentence = Phrase(
+        "The scheduled job {job} ran on {node} seconds before each of {count} failures. Only the timing suggests a connection.",
+        **words,
+    )
+    step = Phrase(
+        "Check whether {job} signals or stops the service of {resource}, or removes its files. If so, change that job on all nodes.",
+        **words,
+    )
+    program = posixpath.basename(common[0].partition(" ")[0]) if common[0].startswith("/") else words["job"]
+    clause = Phrase("each failure came just after the scheduled job {job} ran", job=program)
+    parts, sources = (Part(Aspect.CAUSE, sentence, proof),), tuple(Source(line.file, line.line) for line in proof)
+    return Cause(CauseKind.JOB, Basis.NONE, LIKELY, clause, parts=parts, sources=sources, fix=(step,), key=(common[0],))
+
+
+def _suspected_jobs(incident: Incident, failure: Failure) -> list[str]:
+    """Return the jobs that ran before each failed run of a monitor.
+
+    systemd often starts several timers together. The resource's other failures, on any node, then narrow the choice.
+    """
+    suspects = _jobs_before_each_run(incident, failure)
+    for other in failures_of_resource(incident, failure.resource)[-_MAX_COMPARED_FAILURES:]:
+        if len(suspects) > 1 and is_recurring_monitor(other):
+            before_other = _jobs_before_each_run(incident, other)
+            suspects = [name for name in suspects if name in before_other] or suspects
+    return suspects
+
+
+def _jobs_before_each_run(incident: Incident, failure: Failure) -> list[str]:
+    names_per_run = [{job.name for job in jobs} for jobs in jobs_before(incident, failure)]
+    return [
+        name for name in _jobs_before_first_exit(incident, failure) if all(name in names for names in names_per_run)
+    ]
+
+
+def _jobs_before_first_exit(incident: Incident, failure: Failure) -> list[str]:
+    """Return the jobs that ran before a monitor first failed, except those that began after the service had ended."""
+    jobs = [job for first in jobs_before(incident, failure)[:1] for job in first]
+    if jobs and (end := service_end(incident, from_failures.trouble_of_failure(incident, failure))):
+        jobs = [job for job in jobs if job.time_us <= end.time_us]
+    return list(dict.fromkeys(job.name for job in jobs))
+
+
+def onset_of(incident: Incident, resource: str, failed_us: int) -> int:
+    """Return when a resource first failed since it last worked.  What people did after that was an attempt to repair it."""
+    starts, failures = _starts_and_failures(incident, resource)
+    index = bisect_left(starts, failed_us)
+    previous_start_us = starts[index - 1] if index else 0
+    first = bisect_right(failures, previous_start_us)
+    return min([*failures[first : first + 1], failed_us])
+
+
+@per_incident
+def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], list[int]]:
+    """Return the sorted start times of a resource's stable runs, and the sorted times of its failures."""
+    runs = run_intervals_of(incident, resource)
+    starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > MIN_SERVICE_UPTIME)
+    failed = (failure for failure in failures_of_resource(incident, resource) if not failure.is_probe)
+    return sorted(starts), sorted(time_us for failure in failed for time_us in _failure_times_us(failure))
+
+
+def failures_caused_by_disconnection(incident: Incident) -> list[Failure]:
+    """Return the failures of DRBD that the lost connection explains: those for which the agent names no other cause."""
+    if all(connection.state != STANDALONE for _, connection in drbd_connections(incident)):
+        return []
+    drbd_failures = (failure for failure in failures(incident) if failure.agent_type == "drbd")
+    return [failure for failure in drbd_failures if _has_no_other_cause(incident, failure)]
+
+
+def _has_no_other_cause(incident: Incident, failure: Failure) -> bool:
+    symptom = symptom_of_failure(incident, failure)
+    return symptom is None or "split brain" in symptom.message.lower().replace("-", " ")

@@ -1,0 +1,268 @@
+"""Asks the probes about a trouble's node, and offers what is broken there as causes.
+
+The probes of storage, security modules, units and recorded needs are loaded only for a trouble that can have such a fault.
+"""
+
+# ruff: noqa: PLC0415
+import posixpath
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
+
+from ha_report.cluster.changes.earlier_settings import parameters_at
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.ip_addresses import is_address
+from ha_report.cluster.event_lookups import events_of
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.nodes.node_paths import status_of
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.operations.folded_failures import failures_of_resource
+from ha_report.diagnosis.advice import Command, is_command
+from ha_report.diagnosis.causes.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.causes.deciding_line import leads_of
+from ha_report.diagnosis.causes.preceding_events import onset_of
+from ha_report.diagnosis.causes.program_messages import messages_of
+from ha_report.diagnosis.causes.service_endings import was_ended_from_outside
+from ha_report.diagnosis.causes.symptom_match import classify_message
+from ha_report.diagnosis.probes.addresses import address_faults
+from ha_report.diagnosis.probes.can_start import start_faults
+from ha_report.diagnosis.probes.file_systems import space_faults
+from ha_report.diagnosis.probes.inquiry import (
+    UNIT_RUN_FAULT,
+    UNIT_SETTING_FAULT,
+    Fault,
+    Inquiry,
+    best_faults,
+)
+from ha_report.diagnosis.probes.parameters import misspelt_parameter_faults
+from ha_report.diagnosis.probes.path_faults import path_faults
+from ha_report.diagnosis.probes.ports import connection_faults, port_faults
+from ha_report.diagnosis.probes.processes import (
+    lock_faults,
+    signal_command_faults,
+)
+from ha_report.diagnosis.probes.service_config import setting_faults, stale_value_faults
+from ha_report.diagnosis.probes.software import software_faults
+from ha_report.history.last_state import cluster_nodes, resource_location
+from ha_report.history.remaining_effects import end_of_failures
+from ha_report.history.run_intervals import run_intervals_of
+from ha_report.history.time_bounds import is_later
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
+from ha_report.logs.lines.named_things import Error, Message
+from ha_report.results.finding import Basis, Part
+from ha_report.translation import Phrase
+from ha_report.troubles import from_failures
+from ha_report.troubles.model import Trouble, TroubleKind
+from ha_report.wording.phrases import listed
+
+_MAX_LINES = 50  # lines of the trouble that are searched for more names
+_STORAGE_EVENT_KINDS = ("disk-error", "task-blocked", "drbd-suspended")
+
+
+@per_incident
+def probed_causes(incident: Incident, trouble: Trouble, said: tuple[ProgramMessage, ...]) -> tuple[Cause, ...]:
+    """Return causes for the faults on the trouble's node, best first.
+
+    The first has a fix for all affected nodes.
+    The data dates from the collection, so it says nothing about a trouble that is over. For a stop, and for troubles
+    other than failed operations, only faults that a message proves count.
+    """
+    if trouble.node is None:
+        return ()
+    if trouble.failure and is_address(trouble.failure):  # the rules on addresses compare the networks
+        return ()
+    lines = [line.words for line in messages_of(incident, trouble) if line.origin <= MessageOrigin.AGENT][-_MAX_LINES:]
+    parameters = parameters_at(incident, trouble.resource, trouble.time_us) or {}
+    context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
+    peers = tuple(node for node in _healthy_peers(incident, trouble.resource) if node != trouble.node)
+    messages = dict.fromkeys(line.words for line in said)
+    inquiry = Inquiry(
+        incident, trouble, trouble.node, peers, messages=tuple(map(classify_message, messages)), context=context
+    )
+    faults = best_faults(
+        fault
+        for fault in _find_faults(inquiry)
+        if not (_is_from_repair(inquiry, fault) or _may_be_newer(inquiry, fault))
+    )
+    if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
+        faults = [fault for fault in faults if fault.confidence == CERTAIN]
+    faults = [fault for fault in faults if fault.confidence != POSSIBLE or _can_prevent_start(inquiry, fault)]
+    first = min(faults, key=lambda fault: not fault.title, default=None)
+    others = [dict(_same_fault_on_other_nodes(inquiry, fault)) if fault is first else {} for fault in faults]
+    return tuple(_cause_of(inquiry.node, said, *pair) for pair in zip(faults, others, strict=True))
+
+
+def _can_prevent_start(inquiry: Inquiry, fault: Fault) -> bool:
+    """Say whether a fault matters although no message agrees with it.  It does not if one has another complaint about it."""
+    if any(fault.culprit in message.paths for message in inquiry.messages) and fault.kind == "no-access":
+        return False
+    if was_ended_from_outside(inquiry.incident, inquiry.trouble):
+        return False
+    return bool(fault.title and (fault.rc or fault.is_new))
+
+
+def _cause_of(node: str, said: Sequence[ProgramMessage], fault: Fault, others: Mapping[str, Fault]) -> Cause:
+    is_confirmed = fault.confidence != POSSIBLE and fault.title and not (fault.only_locates or fault.is_ending)
+    names = fault.culprit, posixpath.basename(fault.culprit)
+    return Cause(
+        kind=CauseKind.ENDING if fault.is_ending else CauseKind.PROBE,
+        basis=Basis.CONFIRMED if is_confirmed else Basis.NONE,
+        confidence=fault.confidence,
+        clause=fault.title,
+        culprit=fault.culprit,
+        node=node,
+        also_on=tuple(others),
+        message=next((line for name in names for line in said if name in line.words), None),
+        parts=(*fault.parts, *_other_nodes_parts(fault, others)),
+        fix=tuple(_merged_fix_steps({node: fault, **others})),
+        verify=fault.verify,
+        key=(fault.culprit, fault.title),
+    )
+
+
+def _find_faults(inquiry: Inquiry) -> list[Fault]:
+    if inquiry.trouble.lasts is False or not inquiry.incident.facts:
+        return best_faults(logged_faults(inquiry))
+    finders = (
+        logged_faults,
+        misspelt_parameter_faults,
+        software_faults,
+        space_faults,
+        path_faults,
+        stale_value_faults,
+        port_faults,
+        address_faults,
+        connection_faults,
+        lock_faults,
+        unmet_need_faults,
+        setting_faults,
+    )  # the deepest cause first
+    return best_faults(chain.from_iterable(find(inquiry) for find in finders))
+
+
+@per_incident
+def _unresolved_failures(incident: Incident, resource: str) -> dict[str | None, Trouble]:
+    """Map each node to the resource's last failure there, if it is unresolved."""
+    last_failures = {failure.node: failure for failure in failures_of_resource(incident, resource)}
+    return {
+        node: trouble
+        for node, last in last_failures.items()
+        if (trouble := from_failures.trouble_of_failure(incident, last)).lasts
+    }
+
+
+@per_incident
+def _healthy_peers(incident: Incident, resource: str) -> tuple[str, ...]:
+    """Return the nodes without an unresolved failure of a resource: first where it runs, then where it ran."""
+    past_nodes = (run.node for run in reversed(run_intervals_of(incident, resource)))
+    nodes = dict.fromkeys((*resource_location(incident, resource).running, *past_nodes, *cluster_nodes(incident)))
+    return tuple(node for node in nodes if node not in _unresolved_failures(incident, resource))
+
+
+def _same_fault_on_other_nodes(first: Inquiry, cause: Fault) -> Iterator[tuple[str, Fault]]:
+    """Yield the same fault on other nodes, including nodes where the resource was never tried."""
+    incident = first.incident
+    for node in cluster_nodes(incident):
+        if node != first.node and node not in resource_location(incident, first.resource).running:
+            inquiry = first._replace(node=node, peers=tuple(peer for peer in first.peers if peer != node))
+            node_trouble = _unresolved_failures(incident, first.resource).get(node)
+            is_unit_fault = cause.kind in (UNIT_SETTING_FAULT, UNIT_RUN_FAULT, "unit-masked")  # its own journal decides
+            is_similar = node_trouble and (
+                is_unit_fault or any(cause.culprit in line.words for line in leads_of(incident, node_trouble))
+            )
+            if node_trouble and is_similar:
+                faults = _find_faults(inquiry._replace(trouble=node_trouble))
+            else:
+                faults = _find_faults(inquiry)
+            yield from (
+                (node, fault) for fault in faults if (fault.culprit, fault.title) == (cause.culprit, cause.title)
+            )
+
+
+def _other_nodes_parts(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
+    """Yield a sentence that names the other nodes with the same fault, unless they all share the same proof."""
+    if cause.parts and (
+        different := {
+            node: fault.parts[0] for node, fault in others.items() if fault.parts and fault.parts != cause.parts
+        }
+    ):
+        proof = tuple(line for part in different.values() for line in part.proof[:1])
+        yield Part(cause.parts[0].aspect, Phrase("The same is true of {nodes}.", nodes=listed(different)), proof)
+
+
+def _merged_fix_steps(faults: Mapping[str, Fault]) -> Iterator[str]:
+    """Yield the fixes. Nodes share a step if they need the same commands, or if only their commands differ."""
+    fixes = {node: fault.fix for node, fault in faults.items()}
+    nodes_by_commands = grouped(fixes, lambda node: tuple(filter(is_command, fixes[node])))
+    sentences = {_for_nodes(step, [*fixes]) for fix in fixes.values() for step in fix if not is_command(step)}
+    if len(nodes_by_commands) > 1 and len(sentences) == 1:
+        yield from (*sentences, *(step for fix in fixes.values() for step in fix if is_command(step)))
+        return
+    for nodes in nodes_by_commands.values():
+        yield from (_for_nodes(step, nodes) for step in fixes[nodes[0]])
+
+
+def _for_nodes(step: str, nodes: list[str]) -> str:
+    """Return a step that was made for one of `nodes` as a step for all of them."""
+    if len(nodes) == 1:
+        return step
+    if isinstance(step, Command):
+        return step.on(None)
+    if isinstance(step, Phrase) and step.template and "node" in step.words:
+        return Phrase(step.template, **{**step.words, "node": listed(nodes)})
+    return step
+
+
+def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
+    """Say whether a difference that no message proves is in a file that was changed after the first failure."""
+    status, failed_us = status_of(inquiry.incident, inquiry.node, fault.culprit), inquiry.trouble.time_us
+    if fault.confidence == CERTAIN or fault.kind not in ("no-access", "other-content") or not (status and failed_us):
+        return False
+    if fault.kind == "other-content" and fault.confidence == LIKELY:
+        return False  # the service names this file as one that it cannot parse
+    return is_later(status.changed_us, onset_of(inquiry.incident, inquiry.resource, failed_us))
+
+
+def _may_be_newer(inquiry: Inquiry, fault: Fault) -> bool:
+    """Say whether a fault that no message proves may have arisen after a failure that has been dealt with."""
+    incident, failure = inquiry.incident, inquiry.trouble.failure
+    if fault.confidence == CERTAIN or not inquiry.trouble.lasts or failure is None or failure.time_us is None:
+        return False
+    if end_of_failures(incident, [failure]) is None or fault in logged_faults(inquiry):
+        return False
+    status = status_of(incident, inquiry.node, fault.culprit)
+    return status is None or status.changed_us is None or status.changed_us > failure.time_us
+
+
+def logged_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the faults that the logs show, which also works for a trouble that is over."""
+    yield from signal_command_faults(inquiry)
+    if inquiry.node == inquiry.trouble.node and (storage_events := events_of(inquiry.incident, *_STORAGE_EVENT_KINDS)):
+        from ha_report.diagnosis.probes.storage import storage_faults
+
+        yield from storage_faults(inquiry, storage_events)
+    if inquiry.node == inquiry.trouble.node and inquiry.reports(Error.DENIED):
+        from ha_report.diagnosis.probes.selinux_and_apparmor import denial_faults
+
+        yield from denial_faults(inquiry)
+    if unit_name(inquiry.trouble.agent):
+        from ha_report.diagnosis.probes.units.unit_faults import unit_faults
+
+        yield from unit_faults(inquiry)
+
+
+def unmet_need_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Report the needs that the node of a failure does not meet, also if no message points to them."""
+    if inquiry.peers and system_of(inquiry.incident, inquiry.node).needs:
+        from ha_report.diagnosis.probes.spares.all_faults import unmet_needs_on_failed_node
+
+        yield from unmet_needs_on_failed_node(inquiry)
+
+
+def start_obstacles(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:
+    """Return the faults of a start on a node, with the unmet needs if these were recorded."""
+    if not system_of(incident, node).needs:
+        return start_faults(incident, resource, node)
+    from ha_report.diagnosis.probes.spares.all_faults import spare_faults
+
+    return spare_faults(incident, resource, node)

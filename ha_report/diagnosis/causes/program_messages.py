@@ -1,0 +1,394 @@
+"""Collects the messages logged during a trouble from all sources, and classifies how closely each program is involved."""
+
+import posixpath
+import re
+from collections.abc import Iterable, Iterator
+from itertools import compress, groupby
+from operator import attrgetter, itemgetter
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.config.service_names import matches_program_name, service_names
+from ha_report.cluster.event_lookups import between, events_of
+from ha_report.cluster.model.core import Event, Evidence, Source
+from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
+from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
+from ha_report.cluster.operations.folded_failures import agent_message, failures, failures_at, is_result_logged
+from ha_report.cluster.time_tolerances import PROGRAM_CLOCKS_S
+from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.causes.pasted_lines import (
+    PastedLine,
+    lines_before,
+    named_resources,
+    pasted_lines,
+    unresolved_lines,
+)
+from ha_report.evidence.said import said_in, undated_log_ends
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.knowledge.model import CLUSTER_DAEMONS
+from ha_report.logs.lines.message_clarity import Clarity, clarity
+from ha_report.logs.lines.message_form import (
+    LogLevel,
+    are_informative,
+    bare_message,
+    clause_of,
+    is_complaint,
+    is_generic_error,
+    level_of,
+    without_varying_numbers,
+)
+from ha_report.logs.lines.service_logs import errors_in_service_log, service_log_between
+from ha_report.logs.lines.system_log import hosts_near, lines_between
+from ha_report.logs.lines.timestamps import stamp_of, stamps_of
+from ha_report.logs.lines.whole_messages import is_stack_frame, whole_messages
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
+from ha_report.logs.reader.message import LogMessage
+from ha_report.times import SECOND
+from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
+
+# Programs that log errors on any busy machine, rarely about a resource.
+_BACKGROUND_PROGRAM = lazy_compile(
+    r"(?i)(?:sshd|cron|anacron|su|sudo|runuser|login|systemd|dbus|polkit|chrony|ntp|snmp|rsyslog|syslog-ng|postfix|sendmail|audit"
+    r"|pacemaker|crm|cib|stonith|fence_|attrd|lrmd|pengine|tengine|ccm|logd)(?:$|d\b|[-_/.]|(?<=_))"
+)
+_PID_FILE = lazy_compile(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it before each start
+_MAX_UNCUT_LENGTH = 200  # characters that `bare_message` leaves whole
+_LINES_ABOVE, _ABOVE_S = 60, 30  # searched above a daemon's message, in the same file
+_LINES_OF_INFO = 2
+_KINDS_WITH_LOG_TIME = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # their time, if any, comes from a log
+# Event kinds whose meaning the rules do not know.
+_UNINTERPRETED_KINDS = ("unexplained", "daemon-warning", "agent-error", "agent-warning", "agent-output")
+_LEVELS = {"crit": LogLevel.FATAL, "error": LogLevel.ERROR}
+
+
+@per_incident
+def messages_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]:
+    """Return the distinct messages logged during a trouble, in order within each source."""
+    agent_messages = []
+    if trouble.agent:
+        agent_messages = [*_reasons_before_vague_error(incident, trouble), *_agent_messages(trouble.reports)]
+    logged = _without_recovery_lines(trouble, _logged_messages(incident, trouble))
+    by_source: dict[Source | None, ProgramMessage] = {}
+    for line in (
+        *agent_messages,
+        *_lines_above(incident, trouble),
+        *logged,
+        *_collected_errors(incident, trouble, logged),
+        *_pasted_messages(incident, trouble),
+    ):
+        by_source.setdefault(line.source, line)
+    reported = trouble.sources if trouble.agent is None else ()
+    return tuple(line for line in by_source.values() if line.source not in reported)
+
+
+def _logged_messages(incident: Incident, trouble: Trouble) -> list[ProgramMessage]:
+    """Return the passage that the service said, and then what systemd, the kernel and other programs logged."""
+    if trouble.period is None:
+        return []
+    others = system_messages(incident, trouble.node, trouble.period, trouble.speakers)
+    if trouble.failure is None:
+        return others
+    ignored = {"systemd", *_optional_commands(incident, trouble)}
+    said = [message for message in said_in(incident, trouble) if message.program not in ignored]
+    output = _start_output(incident, trouble, trouble.node, trouble.period)
+    own = [message for message in said if not message.resource] or undated_log_ends(incident, trouble)
+    passage = _merge_multiline(line for message in own for line in _lines_of(message, trouble.period))
+    if not passage:  # a log that was given as a file of its own, or whose clock is a second behind
+        passage = [
+            line
+            for line in _own_log_messages(incident, trouble, trouble.node, trouble.period)
+            if line.time_us < trouble.period.begin_us
+            or (line.source and not line.source.file.endswith(SERVICE_LOGS_FILE))
+        ]
+    others = [line for line in others if line.origin is not MessageOrigin.SERVICE or line.speaker == "systemd"]
+    return [*passage, *output, *others]
+
+
+def _optional_commands(incident: Incident, trouble: Trouble) -> set[str]:
+    """Return the programs whose failure a unit ignores, by the prefix "-" of systemd.service(5)."""
+    unit = unit_name(trouble.agent)
+    if unit is None or trouble.node is None:
+        return set()
+    settings = unit_on(incident, trouble.node, unit).all("ExecStartPre", "ExecStart", "ExecStartPost")
+    optional, needed = set[str](), set[str]()
+    for setting in settings:
+        programs = optional if setting.value.startswith("-") and setting.name != "ExecStart" else needed
+        programs.add(posixpath.basename(setting.value.partition(" ")[0]))
+    return optional - needed
+
+
+def _lines_of(message: LogMessage, period: TimeRange) -> Iterator[tuple[ProgramMessage, str]]:
+    speaker = message.origin if message.origin and message.origin.startswith("/") else message.program or ""
+    time_us = (message.time_us or period.end_us) // SECOND * SECOND
+    for line, text in zip(message.lines, message.text.split("\n", len(message.lines) - 1), strict=False):
+        said = _program_message(line, text.strip(), MessageOrigin.SERVICE, speaker, time_us)
+        if said.level is LogLevel.NONE and message.level:
+            said = said._replace(level=_LEVELS.get(message.level, LogLevel.LOW))
+        yield said, text.strip()
+
+
+def _start_output(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
+    """Return what the start before a monitor printed: an init script reports success although its program has failed."""
+    if trouble.operation != "monitor":
+        return []
+    output = (event for event in between(events_of(incident, "agent-output"), *period) if event.writer == node)
+    own = (event for event in output if event.operation == "start" and event.base_resource == trouble.resource)
+    return [line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type) for line in _agent_messages(own)]
+
+
+def messages_in(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
+    """Return the lines of the service's own log and of the system log, without those of the cluster and its agents."""
+    return [
+        *_own_log_messages(incident, trouble, node, period),
+        *_start_output(incident, trouble, node, period),
+        *system_messages(incident, node, period, trouble.speakers),
+    ]
+
+
+def _own_log_messages(
+    incident: Incident, trouble: Trouble, node: str | None, period: TimeRange
+) -> list[ProgramMessage]:
+    logged = service_log_between(incident, trouble, node, period.begin_us - SECOND, period.end_us)
+    return _merge_multiline(
+        (_program_message(line, line.text, MessageOrigin.SERVICE, path, at), line.text) for at, path, line in logged
+    )
+
+
+@per_incident  # the failures of a resource share its good periods
+def system_messages(
+    incident: Incident, node: str | None, period: TimeRange, names: frozenset[str]
+) -> list[ProgramMessage]:
+    """Return the system log's messages, except from the cluster and its agents. `names` identify the service.
+
+    Uninformative lines of other programs are skipped, since they make up most of a busy log.
+    """
+    messages, hosts = [], hosts_near(incident, node, period)
+    for time_us, line in _lines_worth_parsing(lines_between(incident, node, *period), names):
+        fields = incident.fields_of(line.text)
+        if fields.program is None or fields.resource or fields.node not in hosts:
+            continue
+        if (origin := _origin(incident, names, fields.program, fields.message)) is not None:
+            messages.append((_program_message(line, fields.message, origin, fields.program, time_us), fields.message))
+    return _merge_multiline(messages)
+
+
+def _lines_worth_parsing(lines: list[tuple[int, Evidence]], names: frozenset[str]) -> Iterator[tuple[int, Evidence]]:
+    """Return the lines that are informative or mention one of `names`. They are filtered in bulk, for speed."""
+    texts = [*map(attrgetter("text"), map(itemgetter(1), lines))]
+    if not names:
+        return compress(lines, are_informative(texts))
+    naming = re.compile(rf"(?:{'|'.join(map(re.escape, sorted(names)))})d?(?![a-z])")
+    mentions = map(naming.search, map(str.lower, texts))
+    return compress(lines, map(any, zip(are_informative(texts), mentions, strict=True)))
+
+
+def _merge_multiline(lines: Iterable[tuple[ProgramMessage, str]]) -> list[ProgramMessage]:
+    """Merge multi-line messages, giving the key line of each the whole text and level.
+
+    The other lines are kept for symptom matching, at a level too low to be leads.
+    """
+    merged_lines: list[ProgramMessage] = []
+    for (speaker, origin), group in groupby(lines, key=lambda pair: (pair[0].speaker, pair[0].origin)):
+        statements, messages = zip(*group, strict=True)
+        if origin is not MessageOrigin.SERVICE or speaker in CLUSTER_DAEMONS:
+            merged_lines += statements
+            continue
+        for merged in whole_messages(
+            [(line.text, message) for line, message in zip(statements, messages, strict=True)]
+        ):
+            level = statements[merged.line_indexes[0]].level
+            if merged.is_exception and level is LogLevel.NONE:
+                level = LogLevel.ERROR
+            merged_lines.append(
+                statements[merged.main_index]._replace(words=merged.words, level=level, hint=merged.hint)
+            )
+            others = (
+                index
+                for index in merged.line_indexes
+                if index != merged.main_index and not is_stack_frame(messages[index])
+            )
+            merged_lines += [statements[index]._replace(level=LogLevel.LOW) for index in others]
+    return merged_lines
+
+
+def _reasons_before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+    """Yield the reasons that an agent logged as mere information, right before an error that gives none."""
+    first = next((event for event in trouble.reports if event.kind == "agent-error"), None)
+    if (
+        first is None
+        or not trouble.resource
+        or any(clarity(agent_message(event)) >= Clarity.EVENT for event in trouble.reports)
+    ):
+        return
+    for line in agent_lines_before_result(incident, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
+        words = bare_message(clause_of(agent_line_message(line)))
+        is_reason = clarity(words) >= Clarity.REASON and is_complaint(words) and not _PID_FILE.search(words)
+        if level_of(line.text) is LogLevel.LOW and is_reason:
+            yield ProgramMessage(
+                Source(line.file, line.line), words, LogLevel.NONE, MessageOrigin.AGENT, text=line.text
+            )
+
+
+def _program_message(
+    line: Evidence, message: str, origin: MessageOrigin, speaker: str = "", time_us: int = 0
+) -> ProgramMessage:
+    source = Source(line.file, line.line)
+    return ProgramMessage(
+        source, clause_of(message), level_of(line.text), origin=origin, speaker=speaker, time_us=time_us, text=line.text
+    )
+
+
+def _agent_messages(events: Iterable[Event]) -> list[ProgramMessage]:
+    """Return the agent's lines in order; one that only continues the line before is joined to it."""
+    messages: list[ProgramMessage] = []
+    file = None
+    for event in events:
+        text = agent_message(event)
+        words = bare_message(clause_of(text)) if len(clause_of(text)) < _MAX_UNCUT_LENGTH else clause_of(text)
+        if messages and file == event.file and _continues(messages[-1].words, words):
+            gap = " " if messages[-1].words.endswith((":", ",")) else ": "
+            level = max(messages[-1].level, LogLevel.NONE) if is_generic_error(words) else messages[-1].level
+            messages[-1] = messages[-1]._replace(words=f"{messages[-1].words}{gap}{words}", level=level)
+            continue
+        # Agents log as errors that something failed, and as warnings why: only the level of what they quote counts.
+        level = level_of(text)
+        if event.kind == "agent-output" and level is LogLevel.NONE and not is_complaint(words):
+            level = LogLevel.LOW
+        time_us = (event.time_us or 0) // SECOND * SECOND
+        messages.append(
+            ProgramMessage(
+                Source(event.file, event.line), words, level, MessageOrigin.AGENT, time_us=time_us, text=event.text
+            )
+        )
+        file = event.file
+    return messages
+
+
+def _continues(before: str, words: str) -> bool:
+    """Say whether `words` continues the line `before`.
+
+    That is so if `before` is unfinished or a banner, or if `words` is a bare error text.
+    """
+    is_banner = before.startswith(("***", "===")) and len(before) < _MAX_UNCUT_LENGTH
+    return before.endswith((":", ",")) or is_banner or is_generic_error(words)
+
+
+def _lines_above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+    """Yield what a daemon or a unit logged right above its message, the last first: it often names the reason."""
+    if trouble.agent is not None or not trouble.reports:
+        return
+    source = Source(trouble.reports[0].file, trouble.reports[0].line)
+    reported = stamp_of(incident.quotes.evidence(source).text)
+    for line in reversed(incident.quotes.around(source, _LINES_ABOVE, -1)):
+        written, fields = stamp_of(line.text), incident.fields_of(line.text)
+        is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S)
+        if is_near and (fields.program is None or matches_program_name(fields.program.lower(), trouble.speakers)):
+            origin = MessageOrigin.SERVICE if fields.program else MessageOrigin.PASTE
+            message = _program_message(line, fields.message, origin, fields.program or "", trouble.time_us or 0)
+            # Some daemons write no level to the system log.
+            if message.level is LogLevel.NONE and is_complaint(message.words):
+                message = message._replace(level=LogLevel.ERROR)
+            yield message
+
+
+def _collected_errors(incident: Incident, trouble: Trouble, logged: list[ProgramMessage]) -> Iterator[ProgramMessage]:
+    """Yield the errors from the configuration test and the unit status that were collected later."""
+    has_passage = any(line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in logged)
+    messages, optional = [], _optional_commands(incident, trouble)
+    for line in errors_in_service_log(incident, trouble, with_logs=trouble.time_us is None):
+        fields = incident.fields_of(line.text)
+        is_from_journal = fields.program and fields.node
+        if is_from_journal and (
+            (has_passage and fields.program != "systemd") or fields.program in optional or "(yet?)" in line.text
+        ):
+            continue  # the passage has it, unless it is routine or of another attempt
+        text = fields.message if is_from_journal else line.text
+        messages.append((_program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or 0), text))
+    error_sources = {line.source for line, text in messages if clarity(text) >= Clarity.TROUBLE}
+    yield from (line for line in _merge_multiline(messages) if line.source in error_sources)
+
+
+def _has_log_time(incident: Incident, trouble: Trouble) -> bool:
+    if trouble.failure:
+        return is_result_logged(incident, trouble.failure)
+    return trouble.kind in _KINDS_WITH_LOG_TIME
+
+
+def _pasted_messages(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+    """Yield the distinct pasted lines that do not belong to another node, resource or time."""
+    lines = unresolved_lines(incident) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(incident)
+    if lines and trouble.period and _has_log_time(incident, trouble):
+        length_s = (trouble.period.end_us - trouble.period.begin_us) // SECOND + 1
+        lines = lines_before(incident, stamps_of(incident, trouble), length_s)
+    seen_messages = set()
+    for line in lines:
+        if _may_concern(incident, trouble, line) and without_varying_numbers(line.message) not in seen_messages:
+            seen_messages.add(without_varying_numbers(line.message))
+            text = agent_message(line.event) if line.event and line.event.kind == "agent-output" else None
+            words = bare_message(text or line.message).rstrip(".! ")
+            yield ProgramMessage(
+                line.source, words, LogLevel.NONE, MessageOrigin.PASTE, line.writer or "", text=text or line.line.text
+            )
+
+
+def _may_concern(incident: Incident, trouble: Trouble, line: PastedLine) -> bool:
+    """Say whether a pasted line can concern a trouble.
+
+    Its agent's lines count even on an unknown host, which may be anonymized.
+    """
+    is_understood = line.event is not None and line.event.kind not in _UNINTERPRETED_KINDS
+    is_from_resource = line.writer is not None and line.writer == trouble.resource
+    if trouble.resource and not is_from_resource and line.writer in named_resources(incident):
+        return False
+    if (
+        line.node not in (None, trouble.node)
+        and trouble.node
+        and (
+            not is_from_resource
+            or line.node in known_nodes(incident)
+            or failures_at(incident, str(line.writer), line.node)
+        )
+    ):
+        return False
+    if trouble.kind is TroubleKind.MESSAGE:
+        return line.is_sure and not is_understood
+    if line.source in trouble.sources or (is_understood and line.writer != "kernel"):
+        return False
+    if line.stamp and line.writer and not line.agent and not is_from_resource:  # of another program
+        return _origin(incident, trouble.speakers, line.writer, line.message) is not None
+    return True
+
+
+def _origin(incident: Incident, names: frozenset[str], program: str, text: str) -> MessageOrigin | None:
+    """Classify how a system log line relates to the service called `names`; None if it is unrelated."""
+    if program in CLUSTER_DAEMONS:
+        return MessageOrigin.SERVICE if names == {program} else None
+    name = program.strip("()").rpartition("/")[2].lower()  # systemd logs as "(name)" until it runs the program
+    if matches_program_name(name, names) or matches_program_name(program.lower(), names):
+        return MessageOrigin.SERVICE
+    if program == "kernel":
+        return MessageOrigin.KERNEL
+    if program == "systemd":
+        unit, has_unit, _ = text.partition(".service: ")
+        if has_unit and matches_program_name(unit.lower(), names):
+            return MessageOrigin.SERVICE
+        return None
+    if _BACKGROUND_PROGRAM.match(program) or matches_program_name(name, _failed_service_names(incident)):
+        return None
+    return MessageOrigin.BYSTANDER
+
+
+@per_incident
+def _failed_service_names(incident: Incident) -> frozenset[str]:
+    agents = {failure.resource: failure.agent for failure in failures(incident)}
+    return frozenset(name for resource, agent in agents.items() for name in service_names(incident, resource, agent))
+
+
+def _without_recovery_lines(trouble: Trouble, lines: list[ProgramMessage]) -> list[ProgramMessage]:
+    """Drop the lines after a failed monitor's result in the same log: they belong to the recovery."""
+    if trouble.failure is None or trouble.operation != "monitor":
+        return lines
+    ends = dict(sorted(trouble.failure.first.sources))
+    return [
+        line for line in lines if not line.source or line.source.line <= ends.get(line.source.file, line.source.line)
+    ]

@@ -1,0 +1,400 @@
+"""Builds the cause that a known message offers: tests its row and the row's candidates, and judges its basis."""
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import groupby
+
+from ha_report.cluster.changes.earlier_settings import parameters_at
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import agent_of, agent_type
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.configuration import OpenFile
+from ha_report.cluster.model.core import Evidence, has_name
+from ha_report.cluster.nodes.boots import boots_by_node
+from ha_report.cluster.nodes.path_users import describe_processes, path_users
+from ha_report.cluster.operations.failure_wording import exit_status_clause
+from ha_report.cluster.operations.folded_failures import agent_message
+from ha_report.diagnosis.advice.command_type import concrete_values, fill_template
+from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
+from ha_report.diagnosis.advice.symptom_steps import expand_steps
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.causes.program_messages import messages_of
+from ha_report.diagnosis.causes.quotations import locate_message
+from ha_report.diagnosis.causes.service_endings import EndedBy, service_end
+from ha_report.diagnosis.causes.symptom_match import (
+    MAX_SEARCHED_LENGTH,
+    FoundSymptom,
+    fill_sentence,
+    is_generic_match,
+    placeholder_values_in,
+    values_in,
+)
+from ha_report.diagnosis.probes.inquiry import Inquiry, TestResult
+from ha_report.diagnosis.probes.row_tests import TESTS
+from ha_report.history.last_state import cluster_nodes, resource_location
+from ha_report.knowledge.base import needs_service
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, RULED_OUT
+from ha_report.knowledge.model import BREADTH_ALL_AGENTS, Advice, CandidateCause, CommandStep, Step, Symptom
+from ha_report.logs.lines.message_clarity import Clarity, clarity
+from ha_report.logs.lines.message_form import clause_of
+from ha_report.logs.lines.named_things import Error, Message
+from ha_report.logs.lines.system_log import system_lines, without_header
+from ha_report.results.finding import Aspect, Basis, Part
+from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import UNKNOWN_FENCE_AGENT
+from ha_report.troubles.model import Trouble, TroubleKind
+from ha_report.wording.phrases import join_escaped_lines
+
+_MAX_LINES = 30  # only an agent's last lines: a waiting agent repeats itself
+_MAX_PROOF = 3  # lines of the system log, and of lsof or fuser
+_DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if the parameters are known
+_CLAUSE_GROUPS = ("reason", "why", "error", "words")  # regex groups that hold a clause rather than a name
+_READ_LOG = (Phrase("Read what its agent logged:"), Advice("agent_log", ("{resource}",)))
+_LONGEST_CLAUSE = 95  # characters; beyond that, "A, because B" is reduced to "B"
+# Unlike an errno, which may be left over from another call, their messages have one meaning.
+_SELF_EVIDENT_CLASSES = (Error.LOGIN.value, Error.KEY.value)
+
+
+def row_cause(
+    incident: Incident, trouble: Trouble, match: FoundSymptom, result: Cause, nodes: str | None
+) -> tuple[Cause, list[Cause]]:
+    """Return the cause that a row offers, and its candidates that are open or ruled out if none of them holds."""
+    symptom = match.symptom
+    proof = []
+    if symptom.system_log:
+        proof = system_lines(incident, trouble.node, trouble.time_us, re.compile(symptom.system_log))[:_MAX_PROOF]
+    inquiry = Inquiry(
+        incident,
+        trouble,
+        trouble.node or "",
+        messages=(Message(match.message),),
+        context=tuple(Message(without_header(line)) for line in proof),
+        named=_placeholder_values(incident, trouble, match, nodes),
+    )
+    texts = [
+        match.message,
+        *map(agent_message, trouble.reports[-_MAX_LINES:]),
+        *trouble.reasons,
+        *map(without_header, proof),
+        *_lines_about_account(inquiry),
+    ]
+    results = [(candidate, *_test_candidate(inquiry, candidate, texts)) for candidate in symptom.candidates]
+    row = _plain_row(inquiry, match, proof, [candidate for candidate, tested, _ in results if tested.holds is None])
+    candidates = [_candidate_cause(inquiry, match, row, *tested) for tested in results]
+    test = TESTS[symptom.test].run(inquiry) if symptom.test else TestResult(None)
+    if test.holds is False and test.is_sure:
+        return _contradicted(inquiry, row, test), []
+    if test.holds and match.agent_known:
+        row = row._replace(basis=Basis.CONFIRMED, confidence=CERTAIN, sources=(*row.sources, *test.sources))
+    if holding := [candidate for candidate in candidates if candidate.kind is CauseKind.ROW]:
+        row, candidates = holding[0], []
+    if test.holds is False:  # the fact is of another time
+        row = row._replace(parts=(*row.parts, inquiry.fact(test.fact, *test.sources)))
+    if row.confidence == CERTAIN and (test.holds is False or _matches_bare_error(match)):
+        row = row._replace(confidence=LIKELY)
+    elif row.longer_timeout_may_help and row.confidence != CERTAIN:
+        row = row._replace(confidence=result.confidence)
+    return _with_basis(inquiry, match, row), candidates
+
+
+def _plain_row(
+    inquiry: Inquiry, match: FoundSymptom, proof: list[Evidence], open_causes: list[CandidateCause]
+) -> Cause:
+    """Return what a row says by itself, with the checks of the candidates that the files leave open."""
+    incident, trouble, symptom = inquiry.incident, inquiry.trouble, match.symptom
+    users = _processes_using_path(incident, trouble, symptom, inquiry.named)[:_MAX_PROOF]
+    logged = (Phrase("At that time the log says: {line}.", line=without_header(line)) for line in proof[:1])
+    affects_all_nodes = symptom.is_configuration_error and symptom.confidence == CERTAIN
+    steps = (*_distinct_check_steps(open_causes), *symptom.remedy)
+    return Cause(
+        kind=CauseKind.ROW,
+        basis=Basis.CONFIRMED if users else Basis.STATED,
+        confidence=LIKELY if users and match.confidence == CAUSE_UNKNOWN else match.confidence,
+        clause=_fill_text(symptom, symptom.title, inquiry.named),
+        details=_fill_text(symptom, symptom.cause, inquiry.named),
+        message=locate_message(incident, trouble, match.message),
+        parts=tuple(Part(Aspect.CAUSE, sentence, tuple(proof)) for sentence in logged),
+        sources=tuple(user.source for user in users),
+        fix=_steps_after_reboot(inquiry, symptom) or _remedy(inquiry, steps),
+        verify=tuple(expand_steps(incident, symptom.verify, inquiry.named)),
+        symptom=symptom,
+        key=(symptom.id, fill_sentence(symptom.title, match.groups)),
+        also_on=tuple(cluster_nodes(incident)) if affects_all_nodes else (),
+        longer_timeout_may_help=trouble.timed_out and symptom.longer_timeout_may_help and not match.is_from_service,
+        restates=symptom.restates,
+    )
+
+
+def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause) -> Cause:
+    """Keep a row from claiming more than its message states."""
+    symptom = match.symptom
+    if row.basis is not Basis.CONFIRMED and _fits_any_program(match):
+        if _blames_setting_of_service(inquiry, match):
+            nodes = inquiry.named["nodes"]
+            step = Phrase("On {nodes}, correct that setting in the service's own configuration.", nodes=nodes)
+            row = row._replace(culprit=match.groups["parameter"], fix=(step,), verify=(), also_on=())
+        details = ""
+        if symptom.error_class in _SELF_EVIDENT_CLASSES:
+            details = Phrase.joined([Phrase("By that message, {fault}.", fault=row.clause), row.details])
+        return row._replace(basis=Basis.QUOTED, clause="", details=details, restates=False)
+    if row.restates:
+        return _as_ending(inquiry, row)
+    if symptom.is_site_specific and not symptom.error_class:  # with a class, it asks for that class's probe
+        return row._replace(kind=CauseKind.SITE_ROW, basis=Basis.STATED)
+    if _matches_bare_error(match) and row.basis is not Basis.CONFIRMED and not symptom.is_site_specific:
+        return row._replace(basis=Basis.QUOTED)
+    if row.confidence in (CAUSE_UNKNOWN, POSSIBLE):
+        return row._replace(basis=Basis.NONE)
+    return row
+
+
+def _fits_any_program(match: FoundSymptom) -> bool:
+    """Say whether a row knows nothing of the writer: it is a class of errors, or has an agent's words for a service's."""
+    symptom = match.symptom
+    if symptom.is_site_specific or not symptom.agents or symptom.breadth != BREADTH_ALL_AGENTS:
+        return False
+    return bool(symptom.error_class) or match.is_from_service
+
+
+def _blames_setting_of_service(inquiry: Inquiry, match: FoundSymptom) -> bool:
+    """Say whether the service names a parameter that its resource lacks: the word then means a setting of its own."""
+    name = match.groups.get("parameter")
+    return match.is_from_service and match.agent_known and name is not None and name not in inquiry.named
+
+
+def _matches_bare_error(match: FoundSymptom) -> bool:
+    """Say whether the row of a resource agent matched no more than a text such as "Permission denied"."""
+    agents = match.symptom.agents
+    if not agents or agents[0].startswith("stonith:"):
+        return False
+    found = match.symptom.search(match.message)
+    return found is not None and is_generic_match(found)
+
+
+def _as_ending(inquiry: Inquiry, row: Cause) -> Cause:
+    """Return a row that only restates the failure, with the service's exit status if that is known."""
+    trouble = inquiry.trouble
+    if trouble.kind is TroubleKind.MESSAGE and trouble.reports and row.message:
+        report = trouble.reports[0]
+        if report.reason and clarity(report.text) >= Clarity.REASON:
+            return row._replace(basis=Basis.QUOTED, message=row.message._replace(speaker=""))
+    end = service_end(inquiry.incident, trouble)
+    if end is None or end.by is not EndedBy.ERROR:
+        return row._replace(basis=Basis.NONE)
+    sources = (*row.sources, *filter(None, [end.source]))
+    return row._replace(basis=Basis.NONE, clause=exit_status_clause(end.status), details="", sources=sources)
+
+
+def _contradicted(inquiry: Inquiry, row: Cause, test: TestResult) -> Cause:
+    """Return a row whose title the files disprove.  Only its message is left."""
+    return row._replace(
+        basis=Basis.QUOTED,
+        confidence=POSSIBLE,
+        clause="",
+        details="",
+        parts=(_ruled_out(inquiry, row.clause, test),),
+        fix=_remedy(inquiry, _READ_LOG),
+        verify=(),
+        key=(*row.key, RULED_OUT),
+        also_on=(),
+    )
+
+
+def _ruled_out(inquiry: Inquiry, clause: str, test: TestResult) -> Part:
+    sentence = Phrase.joined([Phrase("The files rule out that {cause}.", cause=clause), test.fact])
+    return Part(Aspect.RULED_OUT, sentence, quotes(inquiry.incident, test.sources))
+
+
+def _test_candidate(inquiry: Inquiry, candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
+    """Test a candidate cause. Return the result, and the message that matches its pattern.
+
+    A missing match rules nothing out, since the line may be truncated or lost.
+    """
+    if candidate.test:
+        return TESTS[candidate.test].run(inquiry), None
+    if candidate.words:
+        return match_candidate(candidate, texts)
+    return TestResult(None), None
+
+
+def match_candidate(candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
+    """Match a candidate's pattern against the texts, singly and joined.
+
+    Return the result and the first matching text.
+    """
+    lines = [join_escaped_lines(text)[:MAX_SEARCHED_LENGTH] for text in texts]
+    joined = "; ".join(lines)[:MAX_SEARCHED_LENGTH]
+    matches = [match for line in (*lines, joined) for match in candidate.pattern.finditer(line)]
+    if not matches:
+        return TestResult(None), None
+    names = max(map(values_in, matches), key=len)
+    return TestResult(holds=True, names=names), matches[0].string if matches[0].string in lines else None
+
+
+def _candidate_cause(
+    inquiry: Inquiry,
+    symptom_match: FoundSymptom,
+    row: Cause,
+    candidate: CandidateCause,
+    result: TestResult,
+    message: str | None,
+) -> Cause:
+    incident, symptom = inquiry.incident, symptom_match.symptom
+    inquiry = inquiry._replace(named={**inquiry.named, **result.names})
+    clause = fill_sentence(candidate.say, inquiry.named)
+    if not result.holds:
+        confidence, fact = RULED_OUT, _ruled_out(inquiry, clause, result)
+        if result.holds is None:
+            confidence, fact = POSSIBLE, Part(Aspect.OPEN, result.fact, quotes(incident, result.sources))
+        return Cause(CauseKind.CANDIDATE, Basis.NONE, confidence, clause, parts=(fact,) if result.fact else ())
+    because: str = Phrase("{title}, because {why}", title=_fill_text(symptom, symptom.title, inquiry.named), why=clause)
+    if len(because) > _LONGEST_CLAUSE and inquiry.trouble.failure:
+        because = clause
+    affected_nodes = (
+        node
+        for node in cluster_nodes(incident)
+        if candidate.everywhere or (candidate.test and TESTS[candidate.test].run(inquiry._replace(node=node)).holds)
+    )
+    return row._replace(
+        basis=Basis.CONFIRMED if candidate.test else Basis.STATED,
+        restates=False,
+        confidence=candidate.confidence if result.is_sure and symptom_match.agent_known else LIKELY,
+        clause=_fill_text(symptom, candidate.title, inquiry.named) if candidate.title else because,
+        details=Phrase.joined([_fill_text(symptom, candidate.cause or symptom.cause, inquiry.named), result.fact]),
+        message=locate_message(incident, inquiry.trouble, message) if message else row.message,
+        sources=(*result.sources, *row.sources),
+        fix=_steps_after_reboot(inquiry, symptom) or _remedy(inquiry, candidate.fix or symptom.remedy),
+        key=(*row.key, candidate.say),
+        also_on=tuple(affected_nodes),
+        longer_timeout_may_help=row.longer_timeout_may_help and candidate.longer_timeout_may_help,
+    )
+
+
+def _placeholder_values(
+    incident: Incident, trouble: Trouble, symptom_match: FoundSymptom, nodes: str | None
+) -> dict[str, str]:
+    """Return the values for the placeholders in a symptom's texts."""
+    symptom = symptom_match.symptom
+    names = _resource_values(incident, trouble, nodes) if symptom.agents else {}
+    if symptom.error_class:  # a parameter with such a name can be about something else
+        names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
+        names |= placeholder_values_in(clause_of(symptom_match.message))
+    names |= {**symptom_match.groups, **trouble.named}
+    if "InstanceName" in names:
+        from ha_report.vendors.instances import sap_names  # noqa: PLC0415 - only for SAP
+
+        names = sap_names(names) | names
+    if sap_sid := names.get("sap_sid") or names.get("SID"):
+        names["sid"] = sap_sid.lower()  # as in the name of SAP's account
+    if users := _processes_using_path(incident, trouble, symptom, names):
+        names["users"] = Phrase(" by {processes}", processes=describe_processes(users))
+    subject = fill_template(symptom.subject, concrete_values(names))
+    return {**names, "subject": subject} if subject else names
+
+
+def _resource_values(incident: Incident, trouble: Trouble, nodes: str | None) -> dict[str, str]:
+    """Return placeholder values for a resource: its parameters, what failed, and a fence device's agent and plug."""
+    configured = parameters_at(incident, trouble.resource, trouble.time_us) if trouble.resource else None
+    parameters = {} if configured is None else {**_DEFAULTS, **configured}
+    names = {name: value for name, value in parameters.items() if value and not re.search(r"[{}\0]", value)}
+    if trouble.has_agent_of("stonith") and trouble.agent != UNKNOWN_FENCE_AGENT:
+        plug = names.get("plug") or names.get("port") or names.get("pcmk_host_list", "").split(" ")[0]
+        names |= {"agent": trouble.agent_type, "plug": plug}
+    node = trouble.node or Phrase("the node")
+    agent = agent_of(incident, trouble.resource) if trouble.resource else None
+    return names | {
+        "resource": trouble.resource or Phrase("the resource"),
+        "node": node,
+        "nodes": nodes or node,
+        "operation": trouble.operation or "operation",
+        "agent_type": agent_type(agent) or "",
+        "time_us": str(trouble.time_us or ""),
+    }
+
+
+def _processes_using_path(
+    incident: Incident, trouble: Trouble, symptom: Symptom, names: Mapping[str, str]
+) -> list[OpenFile]:
+    """Return the processes that use the path which a symptom reports as busy."""
+    if not symptom.in_use:
+        return []
+    return path_users(incident, trouble.resource, trouble.node, str(fill_sentence(symptom.in_use, names)))
+
+
+def _fill_text(symptom: Symptom, template: str, names: Mapping[str, str]) -> str:
+    """Fill in a symptom's text. Daemons' texts are whole sentences, so a leading value is capitalized."""
+    if symptom.programs and template.startswith("{"):
+        names = {
+            **names,
+            **{name: names[name][:1].upper() + names[name][1:] for name in _CLAUSE_GROUPS if name in names},
+        }
+        if template.startswith("{node") and isinstance(names.get("node"), Phrase):
+            names = {**names, "node": Phrase("This node")}
+    return fill_sentence(template, names)
+
+
+def _distinct_check_steps(candidates: Sequence[CandidateCause]) -> Iterator[Step]:
+    """Yield the checks of candidates, without those that an earlier one includes."""
+    seen_steps: set[Step] = set()
+    for candidate in candidates:
+        if not seen_steps.issuperset(candidate.check):
+            seen_steps.update(candidate.check)
+            yield from candidate.check
+
+
+def _remedy(inquiry: Inquiry, steps: Sequence[Step]) -> tuple[str, ...]:
+    """Return the steps that are useful in the cluster's last state: a stopped service cannot be queried."""
+    incident, resource = inquiry.incident, inquiry.resource
+    if any(map(_queries_service, steps)) and resource and inquiry.node in resource_location(incident, resource).stopped:
+        steps = [*_without_useless_steps(steps, _queries_service)]
+        if all(isinstance(step, str) for step in steps):
+            steps = [*_READ_LOG, *steps]
+    if has_log(incident, inquiry.node, inquiry.trouble.time_us, *SYSTEM_LOGS):
+        steps = [*_without_useless_steps(steps, _reads_system_log)]
+    return tuple(expand_steps(incident, steps, inquiry.named))
+
+
+def _without_useless_steps(steps: Sequence[Step], is_useless: Callable[[Step], bool]) -> Iterator[Step]:
+    """Drop the useless commands. If the first command after a sentence is useless, drop that whole step."""
+    sentences: list[Step] = []
+    for are_sentences, run in groupby(steps, key=lambda step: isinstance(step, str)):
+        if are_sentences:
+            sentences = [*run]
+            continue
+        commands = [*run]
+        if is_useless(commands[0]):
+            yield from sentences[:-1]  # the last one introduces the commands
+        else:
+            yield from (*sentences, *(step for step in commands if not is_useless(step)))
+        sentences = []
+    yield from sentences
+
+
+def _queries_service(step: Step) -> bool:
+    return isinstance(step, CommandStep) and needs_service(step.name)
+
+
+def _reads_system_log(step: Step) -> bool:
+    return step == CommandStep("system.unit_log") or (isinstance(step, Advice) and step.function == "kernel_log")
+
+
+def _lines_about_account(inquiry: Inquiry) -> list[str]:
+    """Return the logged lines that mention the message's account: a server logs more than it reveals to its client."""
+    account = inquiry.named.get("account")
+    lines = messages_of(inquiry.incident, inquiry.trouble) if account else ()
+    return [line.words for line in lines if account and has_name(line.words, account)]
+
+
+def _steps_after_reboot(inquiry: Inquiry, symptom: Symptom) -> tuple[str, ...]:
+    """Return the step for something that was in use on a node that has booted since: nothing is left to stop."""
+    failed_us = inquiry.trouble.time_us
+    if not (symptom.in_use and failed_us and inquiry.trouble.operation == "stop"):
+        return ()
+    if not any(boot.time_us > failed_us for boot in boots_by_node(inquiry.incident).get(inquiry.node, ())):
+        return ()
+    words = {"node": inquiry.node, "resource": inquiry.resource}
+    return (
+        Phrase(
+            "{node} has booted since. Make whatever used {resource} there a resource that is ordered after it.", **words
+        ),
+    )

@@ -1,0 +1,91 @@
+"""How the service of a failed operation ended, as systemd or the service itself reports it."""
+
+import re
+from collections.abc import Iterator
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.causes.program_messages import messages_of
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.lines.system_log import lines_between
+from ha_report.times import SECOND
+from ha_report.troubles.model import Trouble
+
+_SHUTDOWN_REQUEST = lazy_compile(
+    r"(?i)\b(?:received|caught|got)\b.{0,30}(?:\bSIG(?:TERM|INT|QUIT|WINCH)\b|\bsignal 15\b|shutdown request)|\bsignal 15\b.{0,20}received"
+    r"|requested shutdown|shutdown requested|normal shutdown|shutting down gracefully"
+)
+_PROCESS_ENDED = lazy_compile(
+    r"process exited, code=(?:exited,? status=([1-9]\d*)|killed, status=\d+/(KILL|TERM|HUP|INT|USR\d))"
+)
+
+
+class EndedBy(Enum):
+    """What ended a service."""
+
+    ERROR = "error"  # it exited with a status other than 0
+    REQUEST = "request"  # it was stopped cleanly, but not by the cluster
+    SIGNAL = "signal"  # another process killed it
+
+
+class ServiceEnd(NamedTuple):
+    """The end of a service's process."""
+
+    by: EndedBy
+    time_us: int  # in whole seconds
+    source: Source | None
+    status: str = ""  # the exit status, or the name of the signal
+
+
+@per_incident
+def service_end(incident: Incident, trouble: Trouble) -> ServiceEnd | None:
+    """Return how the service ended before its operation failed.  After a restart by hand, the failed start counts."""
+    ends = [] if trouble.timed_out or trouble.operation == "stop" else [*_ends_of_unit(incident, trouble)]
+    if ends:
+        return next((end for end in ends if end.by is EndedBy.ERROR), ends[0])
+    request = shutdown_request_line(incident, trouble)
+    if not request:
+        return None
+    return ServiceEnd(EndedBy.REQUEST, request.time_us, request.source)
+
+
+def _ends_of_unit(incident: Incident, trouble: Trouble) -> Iterator[ServiceEnd]:
+    unit = unit_name(trouble.agent)
+    if unit is None or trouble.period is None or trouble.failure is None:
+        return
+    results = dict(sorted(trouble.failure.first.sources, reverse=True))
+    stopping = rf": Stopping (?:{re.escape(unit)} |Cluster Controlled {re.escape(trouble.agent_type)}\.)"
+    for time_us, line in lines_between(incident, trouble.node, *trouble.period):
+        source = Source(line.file, line.line)
+        is_earlier = line.line < results.get(line.file, 0) or time_us + SECOND <= trouble.period.end_us
+        if f" {unit}: " in line.text and (ended := _PROCESS_ENDED.search(line.text)):
+            ended_by = EndedBy.ERROR if ended[1] else EndedBy.SIGNAL
+            yield ServiceEnd(ended_by, time_us, source, ended[1] or ended[2])
+        elif trouble.operation == "monitor" and is_earlier and re.search(stopping, line.text):
+            yield ServiceEnd(EndedBy.REQUEST, time_us, source)
+
+
+def was_ended_from_outside(incident: Incident, trouble: Trouble) -> bool:
+    """Say whether a running service was stopped or killed externally, so that its logged errors were not fatal."""
+    end = service_end(incident, trouble)
+    return trouble.operation == "monitor" and end is not None and end.by is not EndedBy.ERROR
+
+
+def shutdown_request_line(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
+    """Return the line in which a service logs a shutdown request before the monitor failed."""
+    if trouble.operation != "monitor" or trouble.time_us is None:
+        return None
+    service_lines = (line for line in messages_of(incident, trouble) if line.origin is MessageOrigin.SERVICE)
+    # The cluster's own stop can be in the same second as the trouble.
+    return next(
+        (
+            line
+            for line in service_lines
+            if line.time_us + SECOND <= trouble.time_us and _SHUTDOWN_REQUEST.search(line.words)
+        ),
+        None,
+    )

@@ -1,0 +1,379 @@
+"""Finds and words what triggered a failure: the command, package, unit or job that changed the object named in the error.
+
+Only activity between the last success and the first failure counts. If two activities fit equally well, neither is
+named.
+"""
+
+import posixpath
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.cluster.changes.model import FILE, PACKAGE, Change
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.service_names import VENDOR_AGENTS
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import OcfRc, Source, has_name
+from ha_report.cluster.nodes.node_lookups import listener_on
+from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
+from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_tolerances import TRIGGER_TO_EXIT
+from ha_report.diagnosis.advice import CLEAN_UP
+from ha_report.diagnosis.causes.cause import CauseKind, Decision
+from ha_report.diagnosis.causes.preceding_events import onset_of
+from ha_report.diagnosis.causes.service_endings import EndedBy, service_end, was_ended_from_outside
+from ha_report.diagnosis.causes.symptom_match import classify_message, error_class_symptom, subjects_of
+from ha_report.diagnosis.probes.paths import missing_link_target
+from ha_report.evidence.activities import (
+    Activity,
+    activities_before,
+    edits_accounts,
+    is_file_change,
+    was_running,
+)
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.run_intervals import run_intervals_of
+from ha_report.history.time_bounds import is_same_or_later
+from ha_report.knowledge.model import Symptom
+from ha_report.logs.lines.message_form import is_complaint
+from ha_report.logs.lines.named_things import Error, Message
+from ha_report.results.finding import Aspect, Part
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+from ha_report.troubles.model import Trouble
+from ha_report.wording.phrases import format_time
+
+_STOP_WORDS = lazy_compile(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
+_SYSTEM_DIRECTORY = lazy_compile(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")
+_WRITES = lazy_compile(
+    r"(?i)\b(?:rm|mv|cp|ln|sed|tee|dd|gzip|xz|ch(?:mod|own|grp|attr)|setfacl|u?mount|rsync|flock|fallocate|ip6?tables|nft|ip)\b"
+    r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
+)
+_HARMLESS_RUNS = 2  # a job that ran more often than this is not blamed for its timing alone
+_MAX_SEARCHES = 40  # only the latest failures, as the search reads the system log
+
+
+class Trigger(NamedTuple):
+    """An activity, and the text that connects it with a failure if the time alone does not."""
+
+    activity: Activity
+    words: str = ""
+    source: Source | None = None
+    parent: Activity | None = None  # the job or package that was under way at that time
+    touched_object: bool = True  # False if it is only typical of the error
+
+
+class _Search(NamedTuple):
+    incident: Incident
+    trouble: Trouble
+    node: str
+    activities: list[Activity]
+    message: Message  # the deciding line
+    subjects: list[str]  # the faulty paths, ports or names
+    symptom: Symptom | None  # the row that may list the changes which are typical of the error
+
+
+def trigger_of(incident: Incident, decision: Decision) -> Trigger | None:
+    """Return what touched the object of a failed operation's cause, or stopped its service."""
+    trouble, cause = decision.trouble, decision.cause
+    if (
+        trouble.node is None
+        or cause.kind in (CauseKind.JOB, CauseKind.INSTANCE)
+        or trouble.failure not in _searched_failures(incident)
+    ):
+        return None
+    message = _deciding_message(decision)
+    symptom = error_class_symptom(message.words)
+    if cause.symptom and cause.symptom.changed_by and not cause.symptom.error_class:
+        symptom = cause.symptom
+    culprit = (decision.fact or cause).culprit or ""
+    subjects = [culprit] if culprit.startswith("/") else [*filter(None, [culprit]), *subjects_of(message)]
+    if link := missing_link_target(incident, trouble.node, culprit):
+        subjects.append(link[0])
+    # Without an object, an error or a known end, only a stop command since the last good monitor can be the trigger.
+    looks_far_back = bool(subjects or message.errors or symptom or service_end(incident, trouble))
+    activities = _activities_since_last_success(incident, trouble, looks_far_back=looks_far_back)
+    if not activities:
+        return None
+    search = _Search(incident, trouble, trouble.node, activities, message=message, subjects=subjects, symptom=symptom)
+    finders = [_find_port_holders, _find_mentions_of_subject, _find_edits_of_subject, _find_typical_changes]
+    if was_ended_from_outside(incident, trouble) and not culprit.startswith("/"):
+        finders = [_find_stop_commands, _find_job_at_stop]
+    elif trouble.rc == OcfRc.NOT_RUNNING and not message.errors:
+        finders.append(_find_stop_commands)
+    for find in finders:
+        triggers = {trigger.activity.name: trigger for trigger in find(search)}
+        if len(triggers) == 1:
+            return _with_parent(search, triggers.popitem()[1])
+    return None
+
+
+def _deciding_message(decision: Decision) -> Message:
+    """Return the message that a cause rests on.  A vendor's error has its file and its reason in further lines."""
+    line = decision.cause.message or (decision.row and decision.row.message) or decision.reason
+    if not line:
+        return Message("")
+    stack = [lead.words for lead in decision.leads]
+    if decision.trouble.agent_type in VENDOR_AGENTS and line.words in stack:
+        return classify_message(" ".join(stack))
+    return classify_message(line.words)
+
+
+@per_incident
+def _searched_failures(incident: Incident) -> frozenset[Failure]:
+    """Return the latest failures, those in the asked window first."""
+    ordered = sorted(failures(incident), key=lambda failure: incident.asked.holds(failure.time_us))
+    return frozenset(ordered[-_MAX_SEARCHES:])
+
+
+def _activities_since_last_success(incident: Incident, trouble: Trouble, *, looks_far_back: bool) -> list[Activity]:
+    resource, node = trouble.resource, trouble.node
+    runs = run_intervals_of(incident, resource)
+    if node is None or trouble.time_us is None or trouble.period is None:
+        return []
+    onset_us = onset_of(incident, resource, trouble.time_us)
+    since_us = trouble.period.begin_us
+    if runs and looks_far_back:
+        first_us = runs[0].begin_us if runs[0].first.is_exact else 0
+        since_us = last_good_start(incident, resource, node, onset_us) or first_us
+    activities = activities_before(incident, node, trouble.time_us, since_us)
+    return [activity for activity in activities if since_us - since_us % SECOND <= activity.begin_us <= onset_us]
+
+
+def _candidates_from_texts(search: _Search) -> Iterator[Trigger]:
+    """Yield the commands and log lines of the activities. Errors are skipped, since they suggest another victim."""
+    for activity in search.activities:
+        if not is_file_change(activity):
+            yield from (
+                Trigger(activity, *text)
+                for text in activity.texts
+                if text is activity.texts[0] or not is_complaint(text[0])
+            )
+
+
+def _names_service(search: _Search, text: str) -> bool:
+    return not search.trouble.speakers.isdisjoint((*re.findall(r"[a-z]+", text.lower()), *text.split()))
+
+
+def _find_stop_commands(search: _Search) -> Iterator[Trigger]:
+    end, period = service_end(search.incident, search.trouble), search.trouble.period
+    if not period:
+        return
+    for trigger in _candidates_from_texts(search):
+        is_near = was_running(trigger.activity, end.time_us) if end else trigger.activity.begin_us >= period.begin_us
+        if (
+            is_near
+            and not trigger.activity.is_stop
+            and _STOP_WORDS.search(trigger.words)
+            and _names_service(search, trigger.words)
+        ):
+            yield trigger
+
+
+def _find_job_at_stop(search: _Search) -> Iterator[Trigger]:
+    """Yield the job that had begun last, and not yet ended, when the service was asked to stop."""
+    end = service_end(search.incident, search.trouble)
+    if end is None or end.by is not EndedBy.REQUEST or end.source is None:
+        return
+    recent = (job for job in search.activities if job.change is None and end.time_us - job.begin_us <= TRIGGER_TO_EXIT)
+    running = (job for job in recent if was_running(job, end.time_us) and _is_rare(search, job) and not job.is_stop)
+    begun = [job for job in running if job.texts[0][1].file != end.source.file or job.texts[0][1] < end.source]
+    yield from map(Trigger, begun[-1:])
+
+
+def _is_rare(search: _Search, activity: Activity) -> bool:
+    """Say whether a command or job ran rarely enough to be suspected."""
+    return (
+        not is_file_change(activity)
+        and sum(other.name == activity.name for other in search.activities) <= _HARMLESS_RUNS
+    )
+
+
+def _find_port_holders(search: _Search) -> Iterator[Trigger]:
+    ports = (
+        int(subject) for subject in search.subjects if subject.isdecimal() and Error.IN_USE in search.message.errors
+    )
+    for holder in filter(None, (listener_on(search.incident, search.node, port) for port in ports)):
+        for activity in search.activities:
+            lines = " ".join(search.incident.quotes.evidence(source).text for _, source in activity.texts[:2])
+            is_named = has_name(lines, str(holder.port)) and (holder.process is None or holder.process in lines)
+            if not activity.is_stop and (f"[{holder.pid}]: " in lines or is_named):
+                yield Trigger(activity)
+
+
+def _is_about(text: str, subject: str) -> bool:
+    """Say whether a text names an object. For a path, a parent or child counts too, unless it is a system directory."""
+    if not subject.startswith("/"):
+        return has_name(text, subject)
+    paths = Message(text).paths
+    others = (
+        path for path in paths if not _SYSTEM_DIRECTORY.fullmatch(path) and not _SYSTEM_DIRECTORY.fullmatch(subject)
+    )
+    return subject in paths or any(is_below(subject, path) or is_below(path, subject) for path in others)
+
+
+def _find_mentions_of_subject(search: _Search) -> Iterator[Trigger]:
+    """Yield the activities that mention the faulty object and may have written to it."""
+    for subject in (
+        subject for subject in search.subjects if subject.removesuffix(".service") not in search.trouble.speakers
+    ):
+        edited_us = _changed_before_failure_us(search, subject)
+        for trigger in _candidates_from_texts(search):
+            if not _is_about(trigger.words, subject):
+                continue
+            may_have_edited = was_running(trigger.activity, edited_us) if edited_us else _may_write(search, trigger)
+            if may_have_edited:
+                yield trigger
+
+
+def _changed_before_failure_us(search: _Search, subject: str) -> int | None:
+    """Return when an object was changed, unless a later repair attempt overwrote that time."""
+    changed_us = _changed_us(search, subject)
+    if changed_us and is_same_or_later(search.trouble.time_us, changed_us):
+        return changed_us
+    return None
+
+
+def _changed_us(search: _Search, subject: str) -> int | None:
+    """Return when a file or its mode was last changed, if that can be the fault."""
+    status = status_of(search.incident, search.node, subject)
+    if status is None or search.message.errors & {Error.NO_SPACE, Error.LOCKED, Error.READ_ONLY}:
+        return None
+    if not status.exists:  # its directory was written when it went away
+        folder = status_of(search.incident, search.node, posixpath.dirname(subject))
+        is_service_directory = folder is not None and not _SYSTEM_DIRECTORY.fullmatch(folder.path)
+        return folder.modified_us if folder and is_service_directory else None
+    if status.kind == "file" or status.changed_us != status.modified_us:
+        return status.changed_us
+    return None
+
+
+def _find_edits_of_subject(search: _Search) -> Iterator[Trigger]:
+    for activity in filter(is_file_change, search.activities):
+        if (
+            activity.change
+            and activity.change.subject in search.subjects
+            and (activity.change.user or has_fixed_content(activity.change.subject))
+        ):
+            yield Trigger(activity)
+
+
+def _find_typical_changes(search: _Search) -> Iterator[Trigger]:
+    """Yield the activities that are typical of the error, by its row's `changed_by`."""
+    symptom = search.symptom
+    if symptom is None or not symptom.changed_by:
+        return
+    folders = {posixpath.dirname(subject) for subject in search.subjects if Error.KEY in search.message.errors}
+    for activity in search.activities:
+        for text, source in activity.texts:
+            is_near = not folders or any(folder in text for folder in folders) or _names_service(search, text)
+            if is_near and re.search(symptom.changed_by, text):
+                names_object = any(_is_about(text, subject) for subject in search.subjects)
+                yield Trigger(activity, text, source, touched_object=names_object)
+
+
+def _may_write(search: _Search, trigger: Trigger) -> bool:
+    """Say whether a text indicates a change. For a full disk or a held lock, any use counts."""
+    is_caused_by_use = bool(search.message.errors & {Error.NO_SPACE, Error.LOCKED})
+    is_package = trigger.activity.change is not None and trigger.activity.change.kind == PACKAGE
+    return is_caused_by_use or is_package or _WRITES.search(trigger.words) is not None
+
+
+def _sole_activity_at(search: _Search, time_us: int, excluded: Activity | None = None) -> Activity | None:
+    """Return the one command, package or finished job that was under way at a time.  A tool for accounts is none."""
+    running = (
+        activity
+        for activity in search.activities
+        if was_running(activity, time_us) and (activity.end_us or not activity.is_job)
+    )
+    candidates = {
+        activity.name: activity
+        for activity in running
+        if _is_rare(search, activity) and activity.name != (excluded and excluded.name) and not edits_accounts(activity)
+    }
+    return candidates.popitem()[1] if len(candidates) == 1 else None
+
+
+def _with_parent(search: _Search, trigger: Trigger) -> Trigger:
+    """Add the enclosing activity: the job or package that was running when a file changed, a tool ran or a unit started."""
+    activity = trigger.activity
+    if activity.change and (activity.change.user or not is_file_change(activity)):
+        return trigger
+    parent = _sole_activity_at(search, activity.begin_us, activity)
+    if (
+        parent is None
+        and activity.change
+        and (installed_us := _changed_before_failure_us(search, activity.change.subject))
+    ):
+        parent = _sole_activity_at(search, installed_us, activity)  # a package's files keep the mtime of its build
+    is_package = parent is not None and parent.change is not None and parent.change.kind == PACKAGE
+    if is_package or not activity.is_job:
+        return trigger._replace(parent=parent)
+    return trigger
+
+
+def trigger_clause(trigger: Trigger | None, decision: Decision) -> str | None:
+    """Return the clause for the title, if the trigger touched the object and says more than that it changed."""
+    if trigger is None or not trigger.touched_object:
+        return None
+    change, culprit = trigger.activity.change, (decision.fact or decision.cause).culprit
+    if change and change.user and change.kind == FILE:
+        return trigger.activity.clause
+    subject = change.subject if change else trigger.activity.name
+    return None if subject == culprit else trigger.activity.clause
+
+
+def trigger_parts(incident: Incident, trigger: Trigger, trouble: Trouble) -> Iterator[Part]:
+    """Yield what the trigger did and when, after the job or package that was under way."""
+    if trigger.parent:
+        yield _trigger_part(incident, Trigger(trigger.parent), trouble)
+    yield _trigger_part(incident, trigger, trouble)
+
+
+def _trigger_part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
+    activity = trigger.activity
+    words = {"node": trouble.node, "time": format_time(activity.begin_us)}
+    if activity.change:
+        sentence = Phrase("{change} at {time}.", change=activity.change.sentence, **words)
+        if is_file_change(activity) and activity.change.command:  # sed -i, for one, replaces a link with a file
+            program = activity.change.command.partition(" ")[0]
+            sentence = Phrase(
+                "{change} at {time}, with {program}.", change=activity.change.sentence, program=program, **words
+            )
+        return Part(Aspect.CHANGED, sentence, quotes(incident, activity.change.sources), is_trigger=True)
+    first = activity.texts[0][1]
+    sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
+    if trigger.words and (trigger.source != first or edits_accounts(activity)):
+        sentence = Phrase(
+            "On {node}, {occasion} at {time}: {words}.",
+            occasion=activity.clause,
+            words=trigger.words,
+            **words,
+        )
+    return Part(Aspect.CHANGED, sentence, quotes(incident, (first, trigger.source)), is_trigger=True)
+
+
+def triggering_change_part(incident: Incident, change: Change) -> Part:
+    """Return the part that tells a change which a rule has found to be the trigger."""
+    sentence = Phrase("{change} at {time}.", change=change.sentence, time=format_time(change.time_us))
+    return Part(Aspect.CHANGED, sentence, quotes(incident, change.sources), is_trigger=True)
+
+
+def with_trigger_step(
+    incident: Incident, steps: tuple[str, ...], trigger: Trigger, decision: Decision
+) -> tuple[str, ...]:
+    """Add a step about a job or a tool before the clean-up, since it would do the same again."""
+    actor, trouble, culprit = trigger.activity, decision.trouble, decision.cause.culprit or ""
+    if actor.change or edits_accounts(actor) or culprit.isdecimal() or not trigger.touched_object:
+        return steps  # it does not recur, or the step that frees the port disables it
+    words = {"name": actor.name, "resource": trouble.resource, "node": trouble.node}
+    index = steps.index(CLEAN_UP) if CLEAN_UP in steps else len(steps)
+    if was_ended_from_outside(incident, trouble) and not culprit.startswith("/"):
+        step = Phrase(
+            "Check where {name} stops or signals the service of {resource}, and change that on all nodes.", **words
+        )
+        return step, *steps[index:]
+    step = Phrase("Review what {name} did on {node}. Correct or disable it on all nodes before it runs again.", **words)
+    return *steps[:index], step, *steps[index:]

@@ -1,0 +1,316 @@
+"""The probe of access: whether a service's account may use a path, by the collector's test or else by owner and mode."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.model.node_system import Account, PathStatus
+from ha_report.cluster.nodes.access_results import need_tests_on
+from ha_report.cluster.nodes.node_lookups import EXECUTE, READ, WRITE, account_of, has_permission
+from ha_report.cluster.nodes.node_paths import (
+    has_fixed_content,
+    is_below,
+    is_program_path,
+    is_system_directory,
+    is_volatile,
+    owner_and_mode_of,
+    path_ancestors,
+    provider_of,
+    status_of,
+    statuses_of,
+)
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
+from ha_report.diagnosis.advice import repairs, system
+from ha_report.diagnosis.probes.file_systems import noexec_mount_fault, read_only_mount_fault
+from ha_report.diagnosis.probes.inquiry import (
+    NOT_KNOWN,
+    Fault,
+    Inquiry,
+    ProbeResult,
+    broken,
+    per_inquiry,
+    sound,
+)
+from ha_report.diagnosis.probes.parameters import defaults_of
+from ha_report.diagnosis.probes.service_config import service_lines
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.last_state import cluster_nodes
+from ha_report.knowledge.confidence import LIKELY, POSSIBLE
+from ha_report.logs.lines.named_things import Error
+from ha_report.results.finding import Part
+from ha_report.translation import Phrase
+
+# Excludes test_user and similar parameters, which are database logins.
+ACCOUNT_PARAMETER = lazy_compile(
+    r"(?i)^(?!test_|monitor_|replication_|check_|db_)(?:.*_)?(?:user(?:name)?|pgdba|owner|account|run_?as)$"
+)
+_RUNS_AS = lazy_compile(
+    r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?"
+)
+_BITS = {"r": READ, "w": WRITE, "x": EXECUTE}
+
+
+def probe_access(inquiry: Inquiry, path: str, wanted: str, accounts: tuple[str, str] | None = None) -> ProbeResult:
+    """Probe whether the service has the `wanted` permissions, such as "rw".  The culprit is the first part that denies them.
+
+    `accounts` are its account on the peer and on this node, if the caller knows better than `service_account`.
+    """
+    known = service_account(inquiry)
+    name = known.name if known else "root"
+    peer_account, account = accounts or (name, name)
+    made = {need.thing for need in needs_of(inquiry.incident, inquiry.node, inquiry.resource, "made")}
+    answers = []
+    for status, letter in _permissions_on_the_way(inquiry, path, wanted):
+        answers.append(_is_allowed(inquiry, inquiry.node, account, status.path, letter))
+        if answers[-1] is not False:
+            continue
+        peer = inquiry.working_peer
+        if peer and _is_allowed(inquiry, peer, peer_account, status.path, letter) is False:
+            continue
+        if fault := _mount_option_fault(inquiry, status, letter):
+            return broken(fault)
+        is_usual = letter == "w" and is_system_directory(status.path) and not _other_rights(inquiry, status)
+        if not (is_usual or status.path in made) and owner_and_mode_of(
+            status
+        ):  # systemd sets the owner of what it makes
+            return broken(_denial_fault(inquiry, account, status, letter))
+    if answers and None not in answers and (known or accounts):
+        return sound()
+    return NOT_KNOWN
+
+
+def wanted_access(inquiry: Inquiry, path: str, *, is_written: bool = False) -> str:
+    """Return the permissions that a service is taken to need, by the name and the kind of a path."""
+    if is_program_path(path):
+        return "x"
+    status = inquiry.status(path)
+    letters = "rx" if status and status.kind == "directory" else "r"
+    return letters if has_fixed_content(path) and not is_written else f"{letters}w"
+
+
+def _permissions_on_the_way(inquiry: Inquiry, path: str, wanted: str) -> Iterator[tuple[PathStatus, str]]:
+    """Yield each known part of a path with each permission that is needed there.  A missing one must be created."""
+    parent = None
+    for part in path_ancestors(path):
+        status = inquiry.status(part)
+        is_missing = not status.exists if status else part == path and is_volatile(path)
+        if is_missing and parent and "w" in wanted:
+            yield parent, "w"
+        if is_missing:
+            return
+        if status:
+            letters = wanted if part == path else "x"
+            yield from ((status, letter) for letter in letters)
+        parent = status
+
+
+def _is_allowed(inquiry: Inquiry, node: str, account: str, path: str, letter: str) -> bool | None:
+    status = inquiry.status(path, node)
+    if status is None or not status.exists:
+        return None
+    if tested := need_tests_on(inquiry.incident, node).access(path, account):
+        return letter in tested
+    if letter == "w" and read_only_mount_fault(inquiry._replace(node=node), path):
+        return False
+    return has_permission(_account(inquiry, node, account, status), status, _BITS[letter])
+
+
+def _account(inquiry: Inquiry, node: str, name: str, status: PathStatus) -> Account:
+    assumed = Account(name, exists=True, source=status.source, uid=0 if name == "root" else None)
+    return account_of(inquiry.incident, node, name) or assumed
+
+
+def _mount_option_fault(inquiry: Inquiry, status: PathStatus, letter: str) -> Fault | None:
+    if letter == "w":
+        return read_only_mount_fault(inquiry, status.path)
+    if letter == "x" and status.kind == "file":
+        return noexec_mount_fault(inquiry, status.path)
+    return None
+
+
+def _denial_fault(inquiry: Inquiry, name: str, status: PathStatus, letter: str) -> Fault:
+    """Return the fault for a denied permission: the account's IDs or groups, or else the owner and mode."""
+    path, account = status.path, _account(inquiry, inquiry.node, name, status)
+    words = {"path": path, "node": inquiry.node, "account": name, "rights": owner_and_mode_of(status)}
+    title = Phrase("the permissions of {path} deny {account} access", **words)
+    sentence = Phrase("On {node}, {account} may not read {path} ({rights}).", **words)
+    if letter == "w":
+        sentence = Phrase("On {node}, {account} may not write to {path} ({rights}).", **words)
+    elif letter == "x" and status.kind == "file":
+        title = Phrase("{path} is not executable", **words)
+        sentence = Phrase("On {node}, {account} may not execute {path} ({rights}).", **words)
+    fault = _uid_mismatch_fault(inquiry, account, path) if status.owner != name else None
+    fault = fault or _other_rights(inquiry, status)
+    if (
+        fault is None
+        and status.group
+        and has_permission(account._replace(groups=(status.group,)), status, _BITS[letter])
+    ):
+        fault = _group_membership_fault(inquiry, name, status.group, path)
+    is_new = fault is not None or inquiry.has_changed(status)
+    fault = fault or _rights_fault(inquiry, path, title, (), tuple(_grant_steps(inquiry, account, status, letter)))
+    fact = inquiry.fact(sentence, need_tests_on(inquiry.incident, inquiry.node).source(path, name), status.source)
+    return fault._replace(confidence=POSSIBLE, parts=(fact, *fault.parts), kind="no-access", is_new=is_new)
+
+
+def _grant_steps(inquiry: Inquiry, account: Account, status: PathStatus, letter: str) -> Iterator[str]:
+    """Yield the steps for a path whose right owner and mode no peer shows.  Another owner may be intentional."""
+    words = {"path": status.path, "node": inquiry.node, "account": account.name}
+    if has_permission(account, status, _BITS[letter]) or (inquiry.working_peer and inquiry.on_peer(status.path)):
+        yield Phrase("On {node}, check the ACL (getfacl) and the attributes (lsattr) of {path}.", **words)
+    elif letter == "x" and status.kind == "file":
+        yield Phrase("Make {path} executable on {node}:", **words)
+        yield repairs.SET_MODE.fill(mode="a+x", path=status.path)
+    else:
+        if status.owner == account.name:
+            yield Phrase("Give {account} access to {path} on {node}:", **words)
+        else:
+            yield Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
+            yield repairs.GIVE_TO.fill(owner=account.name, path=status.path)
+        owned, wanted = status._replace(owner=account.name), letter + wanted_access(inquiry, status.path)
+        lacking = [name for name, bit in _BITS.items() if name in wanted and not has_permission(account, owned, bit)]
+        if lacking:
+            yield repairs.SET_MODE.fill(mode=f"u+{''.join(lacking)}", path=status.path)
+
+
+def other_rights_fault(inquiry: Inquiry, path: str) -> Fault | None:
+    """Return the last part of a path that has another owner or mode than on a peer, if the service reports a denial."""
+    if not inquiry.reports(Error.DENIED):
+        return None
+    statuses = filter(None, map(inquiry.status, reversed(path_ancestors(path))))
+    faults = (_other_rights(inquiry, status) for status in statuses if not inquiry.is_unchanged(status))
+    return next(filter(None, faults), None)
+
+
+def _other_rights(inquiry: Inquiry, status: PathStatus) -> Fault | None:
+    peer, good = inquiry.on_peer(status.path) or (None, status)
+    rights = owner_and_mode_of(status), owner_and_mode_of(good)
+    if None in rights or rights[0] == rights[1]:
+        return None
+    words = {"path": status.path, "node": inquiry.node, "peer": peer}
+    owners = [f"{side.owner}:{side.group}" for side in (status, good)]
+    modes = [f"{side.mode:03o}" for side in (status, good)]
+    fix: list[str] = [Phrase("Give {path} on {node} the owner and mode that it has on {peer}:", **words)]
+    title = Phrase("{path} has mode {own} instead of {good}", own=modes[0], good=modes[1], **words)
+    if owners[0] != owners[1]:
+        title = Phrase("{path} belongs to {own} instead of {good}", own=owners[0], good=owners[1], **words)
+        fix.append(repairs.SET_OWNER.fill(owner=good.owner, group=good.group, path=status.path))
+    if modes[0] != modes[1]:
+        fix.append(repairs.SET_MODE.fill(mode=modes[1], path=status.path))
+    differs = Phrase("{path} is {own} on {node}, and {good} on {peer}.", own=rights[0], good=rights[1], **words)
+    part = inquiry.difference(differs, status.source, good.source)
+    return _rights_fault(inquiry, status.path, title, (part,), tuple(fix))._replace(is_new=True)
+
+
+def _rights_fault(inquiry: Inquiry, path: str, title: str, parts: tuple[Part, ...], fix: tuple[str, ...]) -> Fault:
+    if is_system_directory(path):
+        step = Phrase(
+            "The whole system shares {path}. If its owner or mode on {node} was changed, undo that; otherwise give the service a directory of its own.",
+            path=path,
+            node=inquiry.node,
+        )
+        fix = (step,)
+    verify = Phrase("This shows owner and mode:"), system.PATH_PARTS.fill(path=path)
+    return Fault(
+        POSSIBLE, path, title, parts, fix=inquiry.on_node(*fix), verify=inquiry.on_node(*verify), kind="no-access"
+    )
+
+
+def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:
+    """Return a fault if a data directory has entries that another account owns and the service cannot write."""
+    account = service_account(inquiry) if inquiry.reports(Error.DENIED) else None
+    if account is None or account.uid == 0:
+        return None
+    paths = [path for message in inquiry.messages for path in message.paths]
+    entry_groups = system_of(inquiry.incident, inquiry.node).folder_entries  # one for each owner and mode
+    for entry_group in entry_groups:
+        folder = status_of(inquiry.incident, inquiry.node, entry_group.folder)
+        is_relevant = any(is_below(path, entry_group.folder) for path in paths) or not paths
+        if (
+            is_relevant
+            and folder
+            and folder.owner == account.name != entry_group.owner
+            and "w" not in entry_group.mode[4:]
+        ):
+            words = {
+                "path": entry_group.folder,
+                "owner": entry_group.owner,
+                "account": account.name,
+                "node": inquiry.node,
+            }
+            fact = Phrase(
+                "{path} belongs to {account}, but {owner} owns {count} of the entries in it on {node}.",
+                count=sum(
+                    entry.number
+                    for entry in entry_groups
+                    if (entry.folder, entry.owner) == (entry_group.folder, entry_group.owner)
+                ),
+                **words,
+            )
+            part = inquiry.fact(fact, entry_group.source)
+            if uid_fault := _uid_mismatch_fault(inquiry, account, entry_group.folder):
+                return uid_fault._replace(parts=(part, *uid_fault.parts))
+            title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
+            step = Phrase("Make {account} the owner of these files on {node}:", **words)
+            fix = inquiry.on_node(step, repairs.GIVE_ALL_TO.fill(**words))
+            return Fault(LIKELY, entry_group.folder, title, (part,), fix)
+    return None
+
+
+@per_inquiry  # called for every path in the configuration
+def service_account(inquiry: Inquiry) -> Account | None:
+    """Return the account under which the service runs: by a parameter, its unit or its configuration, else by its name."""
+    incident, node = inquiry.incident, inquiry.node
+    settings = {**defaults_of(incident, inquiry.trouble), **inquiry.parameters}
+    names = [value for name, value in settings.items() if value and ACCOUNT_PARAMETER.search(name)]
+    if unit := unit_name(inquiry.trouble.agent):
+        names += [user.value for user in unit_on(incident, node, unit).all("User")[-1:] if user.value]
+    names += [match[1] for line in service_lines(inquiry) if (match := _RUNS_AS.fullmatch(line.text))]
+    owners = {status.owner: status for status in statuses_of(incident, node).values()}
+    by_name = sorted(inquiry.service_names & owners.keys() - {"root"}) if inquiry.trouble.failure else []
+    for name in dict.fromkeys(names or by_name):
+        account = account_of(incident, node, name)
+        if account is None and name in owners:
+            return Account(name, exists=True, source=owners[name].source, uid=0 if name == "root" else None)
+        if account and account.exists:
+            return account
+    return None
+
+
+def _group_membership_fault(inquiry: Inquiry, name: str, group: str, path: str) -> Fault | None:
+    """Return a fault if an account lacks the group of a path, but has it on a peer."""
+    account = account_of(inquiry.incident, inquiry.node, name)
+    if account is None or not account.groups or group in account.groups:
+        return None
+    for peer in inquiry.peers:
+        if (other := account_of(inquiry.incident, peer, name)) and group in other.groups:
+            words = {"account": name, "group": group, "path": path, "node": inquiry.node, "peer": peer}
+            title = Phrase("the permissions of {path} deny {account} access", **words)
+            differs = Phrase("{account} is in the group {group} on {peer}, but not on {node}.", **words)
+            step = Phrase("Add {account} to the group {group}, as on {peer}.", **words)
+            fix = inquiry.on_node(step, repairs.ADD_TO_GROUP.fill(group=group, name=name))
+            part = inquiry.difference(differs, account.source, other.source)
+            return Fault(POSSIBLE, path, title, (part,), fix, kind="no-access")
+    return None
+
+
+def _uid_mismatch_fault(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
+    """Return a fault if a path is on shared storage and the account has a different UID on another node."""
+    incident = inquiry.incident
+    if not provider_of(incident, path, inquiry.resource):
+        return None
+    for node in cluster_nodes(incident):
+        other = account_of(incident, node, account.name)
+        if other and None not in (other.uid, account.uid) and other.uid != account.uid:
+            words = {"account": account.name, "node": inquiry.node, "peer": node, "path": path}
+            numbers = {"own": str(account.uid), "other": str(other.uid)}
+            differs = Phrase("{account} has the user ID {own} on {node}, and {other} on {peer}.", **words, **numbers)
+            step = Phrase(
+                "Give {account} the same user ID on all nodes. Do not change the owner of {path} before that: it is on"
+                " shared storage, so a new owner would lock {peer} out.",
+                **words,
+            )
+            title = Phrase("{account} has another user ID on this node, so it may not use {path}", **words)
+            parts = (inquiry.difference(differs, account.source, other.source),)
+            return Fault(LIKELY, path, title, parts, (step,))
+    return None

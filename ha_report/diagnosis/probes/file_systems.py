@@ -1,0 +1,211 @@
+"""The probe of file systems: one that is full, and what fills it; one that is mounted read-only or noexec, or not at all."""
+
+import posixpath
+from collections.abc import Iterator
+from pathlib import PurePosixPath
+
+from ha_report.cluster.config.lookups import machine_facts
+from ha_report.cluster.model.configuration import FileSystem
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import Mount
+from ha_report.cluster.nodes.access_results import need_tests_on
+from ha_report.cluster.nodes.node_lookups import mount_of
+from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, provider_of
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.time_tolerances import DISK_FULL_LOOK_BACK
+from ha_report.diagnosis.advice import repairs, set_parameter, system
+from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.causes.program_messages import messages_in
+from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
+from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.lines.named_things import Error
+from ha_report.translation import Phrase
+from ha_report.troubles.model import TimeRange
+
+_FULL_PERCENT = 100
+NEARLY_FULL_PERCENT = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root
+_FILE = lazy_compile(r"(?<![\w./-])[\w./-]{1,200}/[\w.-]+")
+_USAGE = lazy_compile(r"(\d{1,15})\t(/.*)")
+_FAILED_TASK = lazy_compile(r"(?i)\b((?:archiv|purg|rotat|prun|clean|upload|ship)[\w-]*(?: \w+)?) failed")
+
+
+def probe_file_system(inquiry: Inquiry, path: str) -> ProbeResult:
+    """Probe whether the file system of a path has space and inodes left."""
+    disks = [disk for disk in disks_of(inquiry) if is_below(path, disk.mount)]
+    disk = max(disks, key=lambda disk: (len(disk.mount), disk.used_percent), default=None)
+    if disk is None:
+        return NOT_KNOWN
+    mount = mount_of(inquiry.incident, inquiry.node, path)
+    threshold = NEARLY_FULL_PERCENT if inquiry.reports(Error.NO_SPACE) else _FULL_PERCENT
+    if disk.used_percent < threshold or (mount and "ro" in mount.options):  # images are always full
+        return sound(disk.source)
+    return broken(_no_space_fault(inquiry, disk))
+
+
+def disks_of(inquiry: Inquiry) -> list[FileSystem]:
+    """Return what df showed on the node."""
+    return [
+        disk for node, facts in machine_facts(inquiry.incident) if node == inquiry.node for disk in facts.file_systems
+    ]
+
+
+def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Report the full file systems of the paths in the messages, or else of those that the resource uses."""
+    disks = disks_of(inquiry)
+    if all(disk.used_percent < NEARLY_FULL_PERCENT for disk in disks):
+        return
+    paths = [(confidence, path) for confidence, text in inquiry.texts(Error.NO_SPACE) for path in text.paths]
+    needs = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "writes", "names", "made")
+    written = {need.word(0) for need in needs if not has_fixed_content(need.word(0))}
+    paths += [(POSSIBLE, path) for path in sorted(written)]
+    if any(Error.NO_SPACE in message.errors and not message.paths for message in inquiry.messages):
+        full = {
+            disk.mount
+            for disk in disks
+            if probe_file_system(inquiry, disk.mount).fault and disk.used_percent >= _FULL_PERCENT
+        }
+        paths = [(CERTAIN, path) for _, path in paths]
+        if len(full) == 1:
+            paths.append((LIKELY, full.pop()))
+    for confidence, path in paths:
+        if confidence == LIKELY and has_fixed_content(path) and not inquiry.reports(Error.NO_SPACE):
+            continue  # it only reads that
+        if fault := probe_file_system(inquiry, path).fault_with(confidence):
+            disk = max((disk for disk in disks if disk.mount == fault.culprit), key=lambda disk: disk.used_percent)
+            fault = _with_largest_directory(inquiry, disk, fault._replace(is_new=path in written))
+            yield _with_failed_cleanup_task(inquiry, fault)
+
+
+def _with_largest_directory(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
+    """Return a fault with the deepest directory that holds more than half of what is used."""
+    heading = f"inodes {disk.mount}" if disk.of_inodes else f"space {disk.mount}"
+    lines = gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get(heading, [])
+    sizes = [(int(match[1]), match[2], line) for line in lines if (match := _USAGE.fullmatch(line.text))]
+    total = next((size for size, path, _ in sizes if path == disk.mount), 0)
+    large = [entry for entry in sizes if entry[1] != disk.mount and 0 < total < 2 * entry[0]]
+    if not large:
+        return fault
+    size, path, line = max(large, key=lambda entry: len(entry[1]))
+    fact = Phrase("{path} holds {percent} % of what is stored there.", path=path, percent=str(100 * size // total))
+    return fault._replace(culprit=path, parts=(*fault.parts, inquiry.fact(fact, Source(line.file, line.line))))
+
+
+def _with_failed_cleanup_task(inquiry: Inquiry, fault: Fault) -> Fault:
+    """Return a fault with the task that failed to move files out of the directory in which the service ran out of space."""
+    failed_task = next(_failed_tasks(inquiry), None)
+    if failed_task is None:
+        return fault
+    task, folder, line = failed_task
+    words = {"task": task, "folder": folder, "node": inquiry.node, "mount": fault.culprit}
+    fact = inquiry.fact(Phrase("Before that, it logged: {words}.", words=line.words), line.source)
+    fix = (
+        Phrase("On {node}, make its {task} work again. Do not delete files in {folder} by hand.", **words),
+        Phrase("Enlarge the file system of {mount} on {node}, so that it can start and catch up.", **words),
+    )
+    title = Phrase("{mount} is full, after its {task} failed", **words)
+    return fault._replace(title=title, parts=(*fault.parts, fact), fix=fix)
+
+
+def _failed_tasks(inquiry: Inquiry) -> Iterator[tuple[str, str, ProgramMessage]]:
+    texts = (message.words for message in inquiry.messages if Error.NO_SPACE in message.errors)
+    folders = sorted({posixpath.dirname(path) for text in texts for path in _FILE.findall(text)})
+    if not folders or (end_us := inquiry.trouble.time_us) is None:
+        return
+    for line in messages_in(
+        inquiry.incident, inquiry.trouble, inquiry.node, TimeRange(end_us - DISK_FULL_LOOK_BACK, end_us)
+    ):
+        if (
+            line.origin is MessageOrigin.SERVICE
+            and "o space" not in line.words
+            and (task := _FAILED_TASK.search(line.words))
+        ):
+            yield from ((task[1], folder, line) for folder in folders if f"{folder}/" in line.words)
+
+
+def _no_space_fault(inquiry: Inquiry, disk: FileSystem) -> Fault:
+    """Report that a file system has no space or no inodes left."""
+    words = {"mount": disk.mount, "node": inquiry.node}
+    if disk.of_inodes:
+        title = Phrase("the file system {mount} has no inodes left", **words)
+        fact = Phrase("df shows that {mount} has no inodes left on {node}.", **words)
+        step = Phrase(
+            "Delete unneeded files from {mount} on {node}. This lists the directories with the most files:", **words
+        )
+    else:
+        title = Phrase("the file system {mount} is full", **words)
+        fact = Phrase("df shows that {mount} is full on {node}.", **words)
+        step = Phrase("Free up space in {mount} on {node}, or enlarge it. This lists what takes the most:", **words)
+    search = repairs.MOST_FILES if disk.of_inodes else repairs.LARGEST_FOLDERS
+    show_free = system.FREE_INODES if disk.of_inodes else system.FREE_SPACE
+    verify = Phrase("{mount} must be below 100 %:", **words), show_free
+    fix = inquiry.on_node(step, search.fill(path=disk.mount))
+    return Fault(
+        POSSIBLE,
+        disk.mount,
+        title,
+        parts=(inquiry.fact(fact, disk.source),),
+        fix=fix,
+        verify=inquiry.on_node(*verify),
+        kind="no-space",
+    )
+
+
+def noexec_mount_fault(inquiry: Inquiry, path: str) -> Fault | None:
+    """Return a fault if a program is on a noexec file system, even one that the cluster has since unmounted."""
+    incident = inquiry.incident
+    provider, mount = provider_of(incident, path, inquiry.resource), _real_mount(inquiry, path)
+    options = provider.parameters.get("options", "").split(",") if provider else []
+    if provider and "noexec" in options:
+        directory, source = provider.parameters.get("directory", ""), provider.parameter_sources.get("options")
+        others = ",".join(option for option in options if option != "noexec") or "defaults"
+        step = Phrase("Remove noexec from the options of {resource}:", resource=provider.id)
+        fix = step, *set_parameter(incident, provider.id, "options", others)
+    elif mount and "noexec" in mount.options and not provider:
+        directory, source = mount.directory, mount.source
+        words = {"path": path, "node": inquiry.node, "mount": directory}
+        fix = (Phrase("Move {path} to another file system, or mount {mount} on {node} without noexec.", **words),)
+    else:
+        return None
+    fact = Phrase(
+        "{mount} is mounted noexec on {node}, so no program can be run from it.", mount=directory, node=inquiry.node
+    )
+    title = Phrase("{path} is on {mount}, which is mounted noexec", path=path, mount=directory)
+    return Fault(POSSIBLE, path, title, (inquiry.fact(fact, source),), fix, kind="other-mount", is_new=True)
+
+
+def read_only_mount_fault(inquiry: Inquiry, path: str) -> Fault | None:
+    """Return a fault if a path is on a file system that is mounted read-only."""
+    mount = _real_mount(inquiry, path)
+    if mount is None or "ro" not in mount.options:
+        return None
+    words = {"mount": mount.directory, "node": inquiry.node}
+    fact = inquiry.fact(Phrase("{mount} is mounted read-only on {node}.", **words), mount.source)
+    step = Phrase(
+        "Find out why {mount} is read-only on {node}. After a disk error, check it before you mount it again.", **words
+    )
+    title = Phrase("{mount} is mounted read-only", **words)
+    return Fault(POSSIBLE, mount.directory, title, (fact,), (step,), kind="other-mount", is_new=True)
+
+
+def _real_mount(inquiry: Inquiry, path: str) -> Mount | None:
+    return mount_of(inquiry.incident, inquiry.node, need_tests_on(inquiry.incident, inquiry.node).real_path(path))
+
+
+def probe_mount(inquiry: Inquiry, path: str) -> ProbeResult:
+    """Probe whether the file systems that /etc/fstab has for a path are mounted."""
+    facts = system_of(inquiry.incident, inquiry.node)
+    if not (path and facts.fstab and facts.mounts):
+        return NOT_KNOWN
+    mounted = {PurePosixPath(mount.directory) for mount in facts.mounts}
+    enclosing = (mount for mount in facts.fstab if is_below(path, mount.directory) and "noauto" not in mount.options)
+    missing = next((mount for mount in enclosing if PurePosixPath(mount.directory) not in mounted), None)
+    if missing is None or provider_of(inquiry.incident, path, inquiry.resource):
+        return sound()
+    words = {"path": path, "mount": missing.directory, "node": inquiry.node}
+    fact = inquiry.fact(Phrase("/etc/fstab of {node} has {mount}, but it is not mounted.", **words), missing.source)
+    title = Phrase("{path} is missing, because {mount} is not mounted", **words)
+    step = Phrase("Mount {mount} on {node}.", **words)
+    return broken(Fault(POSSIBLE, missing.directory, title, (fact,), (step,), kind="no-path"))

@@ -1,0 +1,243 @@
+"""Defines `Inquiry`, the input of every search for faults on a node, and the types of the results."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import wraps
+from types import MappingProxyType
+from typing import NamedTuple, TypeVar
+
+from ha_report.cluster.changes.earlier_settings import resource_at
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import PathStatus
+from ha_report.cluster.model.probe_state import ProbeState
+from ha_report.cluster.nodes.access_results import need_tests_on
+from ha_report.cluster.nodes.node_paths import status_of
+from ha_report.cluster.nodes.unit_setup import Unit, unit_name, unit_on
+from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
+from ha_report.cluster.time_tolerances import RECENT_CHANGE
+from ha_report.diagnosis.advice import Command
+from ha_report.diagnosis.advice.command_type import concrete_values
+from ha_report.history.last_state import resource_location
+from ha_report.history.run_intervals import run_intervals_of
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of
+from ha_report.logs.lines.named_things import Error, Message
+from ha_report.results.finding import Aspect, Part
+from ha_report.times import SECOND
+from ha_report.troubles.model import Trouble
+
+Result = TypeVar("Result")
+# Kinds of a unit's faults: one that any node with the same setting has, and one of a single run.
+UNIT_SETTING_FAULT, UNIT_RUN_FAULT = "unit-setting", "unit-run"
+
+
+class Fault(NamedTuple):
+    """Something that the files show to be wrong on a node."""
+
+    # How sure it is to be the cause.  CERTAIN: a message names the culprit, with the error that this fault causes.
+    # LIKELY: a message of unknown meaning names it.  POSSIBLE: the resource merely uses it.
+    confidence: Confidence
+    culprit: str
+    title: str  # a clause without the node; empty if the program's own words are the better title
+    parts: tuple[Part, ...]
+    fix: tuple[str, ...]  # for this node
+    verify: tuple[str, ...] = ()
+    kind: str = ""  # for a fault that can prevent a start: "no-agent", "no-path", ...
+    parameter: str | None = None  # the parameter that names the faulty object
+    rc: int | None = None  # the expected return code, if a start is certain to fail
+    only_locates: bool = False  # it says where to look, not what is wrong there
+    is_ending: bool = False  # it says how the process ended, not why
+    is_new: bool = False  # a peer does not have it, or it arose since the service last started
+
+
+class ProbeResult(NamedTuple):
+    """The answer of a probe.  It knows nothing of messages, so its fault is only a possible cause."""
+
+    state: ProbeState
+    fault: Fault | None = None
+    source: Source | None = None  # the line that shows a sound object
+
+    def fault_with(self, confidence: Confidence) -> Fault | None:
+        """Return the fault, if any, with the confidence that a message gives it."""
+        return self.fault._replace(confidence=confidence) if self.fault else None
+
+
+NOT_KNOWN = ProbeResult(ProbeState.UNKNOWN)
+
+
+def broken(fault: Fault) -> ProbeResult:
+    """Return the answer for a broken object."""
+    return ProbeResult(ProbeState.BROKEN, fault)
+
+
+def sound(source: Source | None = None) -> ProbeResult:
+    """Return the answer for an object that is in order, or the same as where the service works."""
+    return ProbeResult(ProbeState.SOUND, source=source)
+
+
+class TestResult(NamedTuple):
+    """The result of testing a symptom or one of its candidate causes."""
+
+    holds: bool | None  # None if the files do not show it
+    fact: str = ""  # the sentence that justifies the result
+    sources: tuple[Source, ...] = ()
+    names: Mapping[str, str] = MappingProxyType({})  # values for the candidate's texts
+    is_sure: bool = True  # False: the fact is of another time, or does not exclude other causes
+
+
+class Inquiry(NamedTuple):
+    """A trouble, and the node on which its cause is looked for."""
+
+    incident: Incident
+    trouble: Trouble
+    node: str
+    peers: tuple[str, ...] = ()  # nodes without this failure, those where the resource ran first
+    messages: tuple[Message, ...] = ()  # the messages that the finding quotes
+    context: tuple[Message, ...] = ()  # its parameters and the operation's other lines, without error classes
+    named: Mapping[str, str] = MappingProxyType({})  # values for a symptom's placeholders
+
+    @property
+    def subject(self) -> str:
+        """The path or name that a symptom is about; empty if it names none."""
+        return concrete_values(self.named).get("subject", "")
+
+    @property
+    def failed_us(self) -> int:
+        """When the trouble began; 0 if that is not known, so that nothing counts as earlier."""
+        return self.trouble.time_us or 0
+
+    @property
+    def unit(self) -> Unit:
+        """The service's unit on this node; without a name or settings if it has none."""
+        return unit_on(self.incident, self.node, unit_name(self.trouble.agent) or "")
+
+    @property
+    def resource(self) -> str:
+        """The trouble's resource; empty if it has none."""
+        return self.trouble.resource
+
+    @property
+    def configured(self) -> ConfiguredResource | None:
+        """The resource as it was configured when it failed; for a start that has yet to be tried, as it is now."""
+        time_us = self.trouble.time_us if self.trouble.failure else None
+        return resource_at(self.incident, self.resource, time_us)
+
+    @property
+    def parameters(self) -> Mapping[str, str]:
+        """The parameters of `configured`."""
+        configured = self.configured
+        return configured.parameters if configured else {}
+
+    @property
+    def service_names(self) -> frozenset[str]:
+        """The names that its service may have."""
+        return self.trouble.speakers
+
+    @property
+    def last_good_start_us(self) -> int:
+        """When the resource last started successfully on this node; 0 if it never did."""
+        return last_good_start(self.incident, self.resource, self.node, self.trouble.time_us) or 0
+
+    def is_unchanged(self, status: PathStatus) -> bool:
+        """Say whether a path is unchanged since the resource's last successful start."""
+        return status.changed_us is not None and status.changed_us + SECOND < self.last_good_start_us
+
+    def has_changed(self, status: PathStatus) -> bool:
+        """Say whether a path changed before the trouble, and after the resource had first started on any node."""
+        failed_us, changed_us = self.trouble.time_us, status.changed_us or status.modified_us
+        runs = run_intervals_of(self.incident, self.resource)
+        if failed_us is None or changed_us is None or not runs:
+            return False
+        margin_us = SECOND if runs[0].first.is_exact else RECENT_CHANGE
+        since_us = runs[0].begin_us - margin_us
+        return since_us < changed_us <= failed_us and not self.is_unchanged(status)
+
+    @property
+    def working_peer(self) -> str | None:
+        """Another node on which the resource runs."""
+        running = resource_location(self.incident, self.resource).running
+        return next((peer for peer in self.peers if peer in running), None)
+
+    def status(self, path: str, node: str | None = None) -> PathStatus | None:
+        """Return the status of a path on this node or another, from the list of paths or else the tests of needs."""
+        node = node or self.node
+        tests, listed = need_tests_on(self.incident, node), status_of(self.incident, node, path)
+        if listed and tests.access(path) != "-":
+            return listed
+        return tests.status(path) or listed
+
+    def on_peer(self, path: str) -> tuple[str, PathStatus] | None:
+        """Return the first other node that has a path, and its status there."""
+        statuses = ((peer, self.status(path, peer)) for peer in self.peers)
+        return next(((peer, status) for peer, status in statuses if status and status.exists), None)
+
+    def texts(self, *errors: Error) -> Iterator[tuple[Confidence, Message]]:
+        """Yield each message and context line with a confidence.
+
+        The confidence applies to a fault that causes one of `errors` and concerns an object that the text names.
+        """
+        for message in self.messages:
+            if message.errors & {*errors}:
+                confidence = CERTAIN
+            elif message.errors:
+                confidence = POSSIBLE
+            else:
+                confidence = LIKELY
+            yield (
+                confidence,
+                message,
+            )
+        yield from ((POSSIBLE, message) for message in self.context)
+
+    def reports(self, *errors: Error) -> bool:
+        """Say whether a quoted message has one of `errors`."""
+        return any(message.errors & {*errors} for message in self.messages)
+
+    def fact(self, sentence: str, *sources: Source | None) -> Part:
+        """Return a sentence about the cause with its proof."""
+        return Part(Aspect.CAUSE, sentence, quotes(self.incident, sources))
+
+    def difference(self, sentence: str, *sources: Source | None) -> Part:
+        """Return a sentence about what differs between two nodes, with its proof."""
+        return Part(Aspect.DIFFERS, sentence, quotes(self.incident, sources))
+
+    def risk(self, kind: str, thing: str, part: Part, *fix: str) -> Fault:
+        """Return a fault that may prevent a start, although no message names it."""
+        return Fault(POSSIBLE, thing, "", (part,), self.on_node(*fix), kind=kind)
+
+    def on_node(self, *steps: str | None) -> tuple[str, ...]:
+        """Bind the steps' commands to this node, and drop the steps that are None."""
+        return tuple(step.on(step.node or self.node) if isinstance(step, Command) else step for step in steps if step)
+
+
+def per_inquiry(function: Callable[[Inquiry], Result]) -> Callable[[Inquiry], Result]:
+    """Cache a function of an inquiry. The inquiry that it receives has no peers and no placeholder values."""
+
+    @per_incident
+    def compute(
+        incident: Incident, trouble: Trouble, node: str, messages: tuple[Message, ...], context: tuple[Message, ...]
+    ) -> Result:
+        return function(Inquiry(incident, trouble, node, messages=messages, context=context))
+
+    @wraps(function)
+    def cached(inquiry: Inquiry) -> Result:
+        return compute(inquiry.incident, inquiry.trouble, inquiry.node, inquiry.messages, inquiry.context)
+
+    return cached
+
+
+def best_faults(faults: Iterable[Fault | None]) -> list[Fault]:
+    """Return the best-supported fault for each object, best first."""
+    by_culprit: dict[str, Fault] = {}
+    for fault in sorted(
+        filter(None, faults),
+        key=lambda fault: (
+            rank_of(fault.confidence),
+            fault.only_locates,
+            not fault.title,
+            not (fault.rc or fault.is_new),
+        ),
+    ):
+        by_culprit.setdefault(fault.culprit, fault)
+    return list(by_culprit.values())

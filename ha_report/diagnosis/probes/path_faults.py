@@ -1,0 +1,167 @@
+"""Probes the paths that a failed service names or uses, and judges whether its messages agree with what is broken."""
+
+import posixpath
+from collections.abc import Iterator
+
+from ha_report.cluster.model.probe_state import ProbeState
+from ha_report.cluster.nodes.node_paths import (
+    is_below,
+    is_log_path,
+    is_program_path,
+    is_system_directory,
+    status_of,
+    statuses_of,
+)
+from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.diagnosis.causes.symptom_match import CONTENT_ERRORS
+from ha_report.diagnosis.probes.access import (
+    foreign_owner_fault,
+    other_rights_fault,
+    probe_access,
+    wanted_access,
+)
+from ha_report.diagnosis.probes.file_systems import noexec_mount_fault, read_only_mount_fault
+from ha_report.diagnosis.probes.inquiry import Fault, Inquiry, per_inquiry
+from ha_report.diagnosis.probes.paths import missing_input_fault, probe_content
+from ha_report.diagnosis.probes.service_config import SHARED_FOLDERS, service_lines
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
+from ha_report.logs.lines.message_clarity import Clarity, clarity
+from ha_report.logs.lines.named_things import Error, Message
+
+_KERNEL_DIRECTORIES = ("/dev", "/proc", "/sys")  # agents create these by activating storage, so their rows know more
+_MAX_NAMED = 3  # more paths in one message are a search path
+_EXECUTION_WORDS = lazy_compile(r"(?i)exec|spawn|\b(?:ba|da)?sh: |line \d+: |: \d+: ")
+_WRITING_WORDS = lazy_compile(r"(?i)\b(?:writ|creat|mkdir|read-?only)")
+_OWNER_EXECUTE = 0o100
+# The errors that each kind of fault causes.
+ERRORS_OF_PATH_FAULTS = {
+    "no-path": {Error.MISSING, Error.LIBRARY},
+    "no-access": {Error.DENIED},
+    "other-mount": {Error.MISSING, Error.DENIED, Error.READ_ONLY},
+    "other-content": {*CONTENT_ERRORS},
+}
+
+
+def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Report what is wrong with each path that a message names or the service uses."""
+    naming, used = _messages_by_path(inquiry), _used_paths(inquiry)
+    mentioned = (path for text in inquiry.context for path in text.paths)
+    for path in dict.fromkeys((*naming, *used, *mentioned, *_paths_of_service(inquiry))):
+        if is_below(path, *_KERNEL_DIRECTORIES):
+            continue
+        for fault in filter(None, _faults_of(inquiry, path, naming.get(path, []))):
+            is_needed = path in used or path in naming or (is_below(path, "/etc") and posixpath.dirname(path) in used)
+            is_located = fault.only_locates and any(path in message.paths for message in inquiry.messages[:1])
+            yield fault._replace(
+                confidence=agreement(inquiry, fault, path),
+                title="" if is_located else fault.title,
+                is_new=fault.is_new and is_needed and fault.kind != "no-path",  # the recorded needs judge a missing one
+            )
+    yield foreign_owner_fault(inquiry)
+
+
+def _faults_of(inquiry: Inquiry, path: str, messages: list[Message]) -> Iterator[Fault | None]:
+    errors = {error for message in messages for error in message.errors}
+    if Error.READ_ONLY in errors:
+        yield read_only_mount_fault(inquiry, path)
+    denials = (text for text in (*messages, *inquiry.context) if "ermission denied" in text.words)
+    if any(path in text.paths and _is_executed(inquiry, path, text) for text in denials):
+        fault = noexec_mount_fault(inquiry, path)
+        yield fault and fault._replace(confidence=CERTAIN)
+    is_written = any(_WRITING_WORDS.search(message.words) for message in messages)
+    wanted = wanted_access(inquiry, path, is_written=is_written)
+    if messages and not (is_written or errors):
+        wanted = wanted.replace("w", "")  # naming a path does not show that the service wants to write there
+    access = probe_access(inquiry, path, wanted)
+    content = probe_content(inquiry, path).fault
+    is_damaged = content is not None and not content.only_locates  # whatever replaced it may have changed its owner
+    if inquiry.reports(Error.DENIED) or not is_damaged:
+        yield access.fault
+    if access.fault is None and (Error.DENIED in errors or access.state is ProbeState.UNKNOWN):
+        yield other_rights_fault(inquiry, path)  # some programs refuse a file that is too open
+    yield missing_input_fault(inquiry, path, is_reported=bool(errors & {Error.MISSING, Error.DENIED}))
+    yield content
+
+
+def agreement(inquiry: Inquiry, fault: Fault, path: str) -> Confidence:
+    """Return how well the messages agree with the fault of a path, on the object and on the kind of fault."""
+    naming, errors = _messages_by_path(inquiry), _errors_of(fault)
+    if fault.confidence == CERTAIN or any(message.errors & errors for message in naming.get(path, ())):
+        return CERTAIN
+    if any(_leaves_reason_open(message, fault) for message in naming.get(path, ())):
+        return LIKELY
+    names_other_object = bool(naming) or any(message.programs for message in inquiry.messages)
+    is_suspect = fault.is_new or fault.rc or path in inquiry.parameters.values()
+    if is_suspect and inquiry.reports(*errors) and not names_other_object:
+        return LIKELY
+    return POSSIBLE
+
+
+def _errors_of(fault: Fault) -> set[Error]:
+    errors = ERRORS_OF_PATH_FAULTS[fault.kind]
+    if fault.kind == "no-path" and is_system_directory(posixpath.dirname(fault.culprit)):
+        return errors | {Error.DENIED}  # the service tries to create it there
+    if fault.kind == "no-access" and is_program_path(fault.culprit):
+        return errors | {Error.MISSING}  # agents report a program that they cannot execute as not found
+    return errors
+
+
+def _leaves_reason_open(message: Message, fault: Fault) -> bool:
+    """Say whether a message about a path gives no reason that would contradict its fault."""
+    if message.errors:
+        return False
+    if fault.kind == "no-access" and not fault.is_new:
+        return False  # the access that a service needs is only assumed, and it may always have lacked it
+    return fault.kind in ("no-path", "other-content") or clarity(message.words) < Clarity.REASON
+
+
+@per_inquiry
+def _messages_by_path(inquiry: Inquiry) -> dict[str, list[Message]]:
+    """Return the messages that name each path, in full or by its base name."""
+    naming: dict[str, list[Message]] = {}
+    programs = [value for value in inquiry.parameters.values() if is_program_path(value)]
+    for message in inquiry.messages:
+        paths = message.paths if len(message.paths) <= _MAX_NAMED else []
+        if Error.LIBRARY in message.errors:  # the others are where it searched
+            paths = [path for path in paths if ".so" in path]
+        names = set(message.file_names)
+        known = statuses_of(inquiry.incident, inquiry.node) if message.errors else ()
+        by_name = [path for path in _used_paths(inquiry) if posixpath.basename(path) in names]
+        paths += by_name or [path for path in known if posixpath.basename(path) in names]
+        paths += [path for path in programs if message.errors and posixpath.basename(path) in message.names]
+        for path in paths:
+            naming.setdefault(path, []).append(message)
+    return naming
+
+
+@per_inquiry
+def _used_paths(inquiry: Inquiry) -> dict[str, None]:
+    """Return, in order, the paths that the service's unit, parameters and configuration name, or that it has open."""
+    kinds = ("program", "required", "writes", "reads", "cwd", "names", "config", "optional", "usual")
+    paths = [need.word(0) for need in needs_of(inquiry.incident, inquiry.node, inquiry.resource, *kinds)]
+    for peer in inquiry.peers[:1]:
+        paths += [need.word(0) for need in needs_of(inquiry.incident, peer, inquiry.resource, "writes", "reads")]
+    return dict.fromkeys(path for path in (*inquiry.parameters.values(), *paths) if path.startswith("/"))
+
+
+def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
+    """Yield the known paths below the folders of the files in /etc that parameters name, and those named after the service."""
+    folders = {posixpath.dirname(value) for value in inquiry.parameters.values() if value.startswith("/etc/")}
+    names = {*inquiry.service_names, inquiry.trouble.agent_type or inquiry.resource}
+    for path in statuses_of(inquiry.incident, inquiry.node):
+        if is_below(path, *folders - SHARED_FOLDERS) or not names.isdisjoint(path.split("/")):
+            yield path
+    yield from _configured_paths(inquiry)
+
+
+def _configured_paths(inquiry: Inquiry) -> list[str]:
+    return [path for line in service_lines(inquiry) if "/" in line.text for path in Message(line.text).paths]
+
+
+def _is_executed(inquiry: Inquiry, path: str, message: Message) -> bool:
+    status = status_of(inquiry.incident, inquiry.node, path)
+    if status is None:
+        # A shell says the same of a file into which it cannot redirect output.
+        return is_program_path(path) or (_EXECUTION_WORDS.search(message.words) is not None and not is_log_path(path))
+    return status.kind == "file" and status.mode is not None and bool(status.mode & _OWNER_EXECUTE)

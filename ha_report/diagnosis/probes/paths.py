@@ -1,0 +1,247 @@
+"""The probes of a path: whether it exists, and whether its content is what the service needs."""
+
+import posixpath
+import shlex
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.node_system import Need, PathStatus
+from ha_report.cluster.nodes.access_results import need_tests_on
+from ha_report.cluster.nodes.node_lookups import first_missing_ancestor, packages_of
+from ha_report.cluster.nodes.node_paths import (
+    has_fixed_content,
+    is_below,
+    is_log_path,
+    is_system_directory,
+    is_volatile,
+    path_ancestors,
+)
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.service_config_differences import config_files
+from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.diagnosis.advice import install_package, repairs, system
+from ha_report.diagnosis.probes.file_systems import probe_mount
+from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
+from ha_report.files.needed_paths import PATH_KINDS
+from ha_report.knowledge.confidence import POSSIBLE
+from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.translation import Phrase
+from ha_report.wording.phrases import format_time
+
+_TEXT_SUFFIXES = (".conf", ".cfg", ".cnf", ".ini", ".json", ".toml", ".xml", ".yaml", ".yml", ".pem", ".key")
+
+
+def probe_path(inquiry: Inquiry, path: str) -> ProbeResult:
+    """Probe whether a path exists.  The culprit is its first part that does not."""
+    statuses = filter(None, map(inquiry.status, path_ancestors(path)))
+    missing = next((status for status in statuses if not status.exists), None)
+    if missing is None:
+        status = inquiry.status(path)
+        return sound(status.source) if status else NOT_KNOWN
+    if _works_without(inquiry, path, missing.path):
+        return sound()
+    on_peer = inquiry.on_peer(missing.path)
+    if fault := _dangling_link_fault(inquiry, missing.path) or probe_mount(inquiry, missing.path).fault:
+        return broken(fault._replace(culprit=missing.path, is_new=on_peer is not None))
+    words = {"path": missing.path, "node": inquiry.node}
+    title = Phrase("{path} is missing", **words)
+    if missing.path != path:
+        title = Phrase("the directory {path} is missing", **words)
+    part = inquiry.fact(Phrase("{path} does not exist on {node}.", **words), missing.source)
+    fix: tuple[str, ...] = (Phrase("Restore {path} on {node}, or correct the setting that names it.", **words),)
+    if on_peer:
+        differs = Phrase("{peer} has {path}; {node} does not.", peer=on_peer[0], **words)
+        part = inquiry.difference(differs, missing.source, on_peer[1].source)
+        fix = inquiry.on_node(*_steps_to_provide(inquiry, path, *on_peer))
+    elif _is_output(path):
+        fix = (Phrase("Create the directory {path} on {node}, and let the service's account write to it.", **words),)
+    verify = inquiry.on_node(Phrase("{path} must exist:", **words), system.PATH_PARTS.fill(path=missing.path))
+    return broken(
+        Fault(
+            POSSIBLE,
+            missing.path,
+            title,
+            parts=(part,),
+            fix=fix,
+            verify=verify,
+            kind="no-path",
+            is_new=on_peer is not None,
+        )
+    )
+
+
+def _works_without(inquiry: Inquiry, path: str, missing: str) -> bool:
+    """Say whether the service runs on a node that names the same path, and lacks it too."""
+    peer = inquiry.working_peer
+    if peer is None or (status := inquiry.status(missing, peer)) is None or status.exists:
+        return False
+    return any(need.word(0) == path for need in needs_of(inquiry.incident, peer, inquiry.resource, *PATH_KINDS))
+
+
+def missing_input_fault(inquiry: Inquiry, path: str, *, is_reported: bool) -> Fault | None:
+    """Return the fault of a missing path, unless the service would create it.  `is_reported`: it says that it cannot."""
+    fault = probe_path(inquiry, path).fault
+    if fault is None or not _is_output(path):
+        return fault
+    if fault.culprit == path:
+        is_directory = "." not in posixpath.basename(path) and is_system_directory(posixpath.dirname(path))
+        return fault if is_reported and is_directory else None
+    return fault if is_reported or not is_volatile(path) else None
+
+
+def _is_output(path: str) -> bool:
+    return is_log_path(path) or (is_volatile(path) and not is_below(path, "/dev"))
+
+
+def _steps_to_provide(inquiry: Inquiry, path: str, peer: str, status: PathStatus) -> Iterator[str]:
+    """Yield the steps to get what only the peer has.  A service's data is never copied, as it would be out of date."""
+    incident, tests = inquiry.incident, need_tests_on(inquiry.incident, peer)
+    words = {"path": status.path, "peer": peer, "node": inquiry.node}
+    if owner := tests.row("package", path) or tests.row("package", path.removeprefix("/usr")):
+        package = owner.word(1)
+        yield Phrase("Install {package} on {node}:", package=package, **words)
+        yield from install_package(incident, package, again=package in packages_of(incident, inquiry.node))
+    elif is_below(path, "/dev"):
+        yield Phrase("Attach the disk to {node}, under the name {path}.", **words)
+    elif has_fixed_content(path):
+        yield Phrase("Copy {path} from {peer} to {node}:", **words)
+        yield repairs.COPY_FROM.fill(peer=peer, remote=shlex.quote(f".{status.path}"))
+        if tests.row("library", posixpath.basename(path)):
+            yield Phrase("Then run ldconfig.")
+    elif _is_output(path) and status.kind == "directory" and status.mode is not None:
+        yield Phrase("Create {path} on {node}, with the owner and mode of the other node:", **words)
+        yield repairs.CREATE_DIRECTORY.fill(
+            path=status.path, owner=status.owner, group=status.group, mode=f"{status.mode:o}"
+        )
+        if is_below(path, "/run", "/var/run"):
+            yield step_to_create_at_boot(inquiry, status.path)
+    else:
+        yield Phrase("Restore or create {path} on {node}, with the same owner and mode as on {peer}.", **words)
+
+
+def step_to_create_at_boot(inquiry: Inquiry, path: str) -> str:
+    """Return the step for a directory in /run, which each boot empties."""
+    return Phrase(
+        "Have {node} create {path} at each boot, with RuntimeDirectory= or in /etc/tmpfiles.d.",
+        path=path,
+        node=inquiry.node,
+    )
+
+
+def _dangling_link_fault(inquiry: Inquiry, path: str) -> Fault | None:
+    """Return a fault if a path that seems to be missing is a symbolic link without a target."""
+    link = missing_link_target(inquiry.incident, inquiry.node, path)
+    if link is None:
+        return None
+    target, source = link
+    words = {"path": path, "target": target, "node": inquiry.node}
+    fact = Phrase("On {node}, {path} is a link to {target}, which does not exist.", **words)
+    step = Phrase("On {node}, restore {target}, or point {path} to what has replaced it.", **words)
+    title = Phrase("the target of the link {path} is missing", **words)
+    return Fault(POSSIBLE, path, title, (inquiry.fact(fact, source),), (step,), kind="no-path")
+
+
+def missing_link_target(incident: Incident, node: str, path: str) -> tuple[str, Source] | None:
+    """Return the absolute target of a dangling link, and the line that shows it; None for any other path."""
+    lines = gathered_sections(incident, node, "culprits.txt").get("links", ())
+    links = [(*line.text.partition("\t")[::2], Source(line.file, line.line)) for line in lines]
+    links += [(row.word(0), row.word(1), row.source) for row in system_of(incident, node).needs if row.kind == "link"]
+    for link, target, source in links:
+        if link == path and (
+            first_missing_ancestor(incident, node, path) or need_tests_on(incident, node).first_missing(path)
+        ):
+            return posixpath.normpath(posixpath.join(posixpath.dirname(path), target)), source
+    return None
+
+
+def probe_content(inquiry: Inquiry, path: str) -> ProbeResult:
+    """Probe whether a file is empty, of another format, a key that fits no certificate, or just not the peer's."""
+    status = inquiry.status(path)
+    if status is None or status.kind != "file" or _is_output(path):
+        return NOT_KNOWN
+    on_peer = inquiry.on_peer(path)
+    if inquiry.trouble.failure and inquiry.is_unchanged(status):
+        fault = _key_fault(inquiry, status)  # its certificate may have changed
+    else:
+        fault = _format_fault(inquiry, status) or _key_fault(inquiry, status)
+        if not fault and on_peer:
+            fault = _difference_fault(inquiry, status, *on_peer)
+    if fault:
+        return broken(fault)
+    if on_peer and status.checksum and status.checksum == on_peer[1].checksum:
+        return sound(status.source)
+    return NOT_KNOWN
+
+
+def _format_fault(inquiry: Inquiry, status: PathStatus) -> Fault | None:
+    """Return a fault if a file is empty or no longer has its format.  Without a peer, it must have just changed."""
+    path = status.path
+    peer, good = inquiry.on_peer(path) or (None, None)
+    if good:
+        is_emptied = status.size == 0 and good.size != 0 and has_fixed_content(path)
+        is_garbled = status.content == "binary" and good.content not in ("binary", None)
+    else:
+        has_changed = has_fixed_content(path) and inquiry.has_changed(status)
+        is_emptied = has_changed and status.size == 0
+        is_garbled = has_changed and status.content == "binary" and path.endswith(_TEXT_SUFFIXES)
+    if not (is_emptied or is_garbled):
+        return None
+    words = {"path": path, "node": inquiry.node, "peer": peer}
+    if is_emptied:
+        title = Phrase("{path} is empty", **words)
+    else:
+        title = Phrase("{path} holds binary data of no known format", **words)
+    if good:
+        sentence = Phrase("{fault} on {node}, but not on {peer}.", fault=title, **words)
+        part = inquiry.difference(sentence, status.source, good.source)
+    else:
+        written = format_time(status.modified_us)
+        part = inquiry.fact(Phrase("{path} was last written at {time}.", time=written, **words), status.source)
+    step = Phrase("On {node}, keep a copy of {path}, and then restore or rebuild it.", **words)
+    return Fault(POSSIBLE, path, title, (part,), (step,), kind="other-content", is_new=True)
+
+
+def _key_fault(inquiry: Inquiry, status: PathStatus) -> Fault | None:
+    """Return a fault if a key does not fit the certificate that it fits on a peer, or else the service's only one."""
+    keys, certificates = _public_keys(inquiry, inquiry.node)
+    if (key := keys.get(status.path)) is None:
+        return None
+    expected = []
+    if inquiry.peers:
+        good_keys, good_certificates = _public_keys(inquiry, inquiry.peers[0])
+        good_key = good_keys.get(status.path)
+        expected = [path for path, need in good_certificates.items() if good_key and need.word(0) == good_key.word(0)]
+    elif len(keys) == len(certificates) == 1:
+        files = filter(None, map(inquiry.status, (*keys, *certificates)))
+        expected = [*certificates] if any(map(inquiry.has_changed, files)) else []
+    for certificate in filter(None, map(certificates.get, expected)):
+        if certificate.word(0) != key.word(0):
+            words = {"path": certificate.word(1), "key": status.path, "node": inquiry.node}
+            title = Phrase("the certificate {path} does not match the key {key}", **words)
+            part = inquiry.fact(Phrase("On {node}, {fault}.", fault=title, **words), certificate.source, key.source)
+            step = Phrase("Install a valid certificate with its key on {node}.", **words)
+            return Fault(POSSIBLE, status.path, title, (part,), (step,), kind="other-content", is_new=True)
+    return None
+
+
+def _public_keys(inquiry: Inquiry, node: str) -> list[dict[str, Need]]:
+    """Return the checksums of the public keys in the service's key files, and in its certificates, by path."""
+    kinds = ("key", "certified")
+    return [{need.word(1): need for need in needs_of(inquiry.incident, node, inquiry.resource, kind)} for kind in kinds]
+
+
+def _difference_fault(inquiry: Inquiry, status: PathStatus, peer: str, good: PathStatus) -> Fault | None:
+    """Return a fault that only locates a file which differs from the peer's, if its lines cannot be compared."""
+    path = status.path
+    if not has_fixed_content(path) or None in (status.checksum, good.checksum) or status.checksum == good.checksum:
+        return None
+    texts = (config_files(inquiry.incident, node).get(path) for node in (inquiry.node, peer))
+    if all(text and text.is_whole for text in texts):
+        return None
+    words = {"path": path, "peer": peer, "node": inquiry.node}
+    title = Phrase("{path} differs from that of {peer}", **words)
+    part = inquiry.difference(Phrase("{path} differs between {node} and {peer}.", **words), status.source, good.source)
+    step = Phrase("Compare {path} on {node} with the one on {peer}:", **words)
+    fix = inquiry.on_node(step, repairs.COMPARE_WITH.fill(peer=peer, remote=shlex.quote(path), path=path))
+    return Fault(POSSIBLE, path, title, (part,), fix, kind="other-content", only_locates=True)

@@ -1,0 +1,81 @@
+"""The probes of processes: one that holds a service's lock, and its own if that was signalled."""
+
+import posixpath
+import re
+from bisect import bisect_left
+from collections.abc import Iterable, Iterator
+
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.nodes.lock_holders import held_locks
+from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.diagnosis.advice import system
+from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
+from ha_report.evidence.voice import voice_of
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.logs.lines.named_things import Error
+from ha_report.logs.lines.system_log import lines_up_to
+from ha_report.logs.reader.merged_logs import log_reader
+from ha_report.translation import Phrase
+from ha_report.wording.phrases import format_time
+
+_KILL = lazy_compile(r"(?:\S*/)?kill (?!-0 |-(?:SIG)?(?:CONT|HUP|USR\d) )")
+
+
+def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Report the processes that hold a lock on a file that a locking error names, or else that the service uses."""
+    paths = [path for message in inquiry.messages if "lock" in message.words.lower() for path in message.paths]
+    is_proved = bool(paths) and inquiry.reports(Error.LOCKED)
+    if not paths and inquiry.reports(Error.LOCKED):
+        needs = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "names", "writes")
+        paths = [*(need.word(0) for need in needs), *inquiry.parameters.values()]
+        paths = [path for path in paths if posixpath.dirname(path) not in ("/", "/var")]
+    if not paths:
+        return
+    for lock in held_locks(inquiry.incident, inquiry.node):
+        if lock.path in paths or posixpath.dirname(lock.path) in paths:
+            words = {"process": lock.program, "path": lock.path, "node": inquiry.node}
+            fact = Phrase("{process} still held it on {node} when the files were gathered.", **words)
+            step = Phrase("On {node}, let {process} finish, or stop it. Do not delete the lock while it runs:", **words)
+            confidence = CERTAIN if is_proved else LIKELY
+            yield Fault(
+                confidence,
+                lock.path,
+                Phrase("{process} holds the lock on {path}", **words),
+                (inquiry.fact(fact, lock.source),),
+                inquiry.on_node(step, system.PROCESS.fill(pid=str(lock.pid))),
+            )
+
+
+def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Report the kill command that named a process of the service since its last good monitor."""
+    trouble, changes = inquiry.trouble, changes_of(inquiry.incident)
+    if trouble.operation != "monitor" or trouble.period is None or inquiry.node != trouble.node:
+        return
+    first, last = (bisect_left(changes, time_us, key=lambda change: change.time_us) for time_us in trouble.period)
+    for change in changes[first:last]:
+        if change.node != inquiry.node or not change.command or not _KILL.match(change.command):
+            continue
+        if source := _line_with_own_pid(inquiry, filter(str.isdecimal, change.command.split()), trouble.period.end_us):
+            words = {"user": change.user, "command": change.command, "resource": inquiry.resource}
+            title = Phrase('{user} signalled its process with "{command}"', **words)
+            sentence = Phrase("{change} at {time}.", change=change.sentence, time=format_time(change.time_us))
+            step = Phrase(
+                "Stop and start {resource} only through the cluster, or put it into maintenance first.", **words
+            )
+            yield Fault(CERTAIN, change.command, title, (inquiry.fact(sentence, *change.sources[:1], source),), (step,))
+
+
+def _line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], failed_us: int) -> Source | None:
+    """Return a line that the service wrote under one of some process IDs, or in which systemd names one as the unit's."""
+    incident, voice = inquiry.incident, voice_of(inquiry.incident, inquiry.trouble)
+    if not (numbers := "|".join(pids)):
+        return None
+    pattern = re.compile(rf"\[(?:{numbers})\]: |(?:process|PID:?) (?:{numbers})\b")
+    lines = (line for _, line in lines_up_to(incident, inquiry.node, failed_us) if pattern.search(line.text))
+    reader = log_reader(incident)
+    for line in lines:
+        if line.file in reader.logs and voice.wrote(reader.message_of([line], failed_us)):
+            return Source(line.file, line.line)
+    return None

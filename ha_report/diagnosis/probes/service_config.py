@@ -1,0 +1,358 @@
+"""Faults in the text of a service's configuration, in any syntax: a line that is rejected, differs, or has an old value."""
+
+import posixpath
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.config.lookups import configurations
+from ha_report.cluster.config.service_names import matches_program_name
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import has_name
+from ha_report.cluster.model.node_system import ConfigLine
+from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
+from ha_report.cluster.nodes.service_config_differences import LineDifference, config_files, differing_lines, key_of
+from ha_report.cluster.operations.failed_and_healthy_periods import last_good_run
+from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
+from ha_report.diagnosis.advice import repairs
+from ha_report.diagnosis.causes.symptom_match import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
+from ha_report.diagnosis.probes.inquiry import Fault, Inquiry, per_inquiry
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.run_intervals import run_intervals_of
+from ha_report.history.time_bounds import is_later
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
+from ha_report.logs.lines.named_things import Error, Message
+from ha_report.results.finding import Part
+from ha_report.translation import Phrase
+from ha_report.wording.phrases import shortened
+
+# An error located in program code is usually caused by the program's input.
+_PROGRAM_DIRECTORIES = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")
+_SOURCE_CODE_SUFFIXES = (".py", ".sh", ".pl", ".rb", ".js", ".go", ".c", ".php")
+SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}  # hold the files of many services
+_MAX_LINES = 3  # that are quoted
+_WORD = lazy_compile(r"[\w/][\w./-]*\w")
+_DISTINCTIVE = lazy_compile(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # not an ordinary word
+_QUOTED = lazy_compile(r"[\"'`]([\w./-]{3,80})[\"'`]")
+_LINE_NUMBER = lazy_compile(r"(?i)(?:\bline:? +|\"\]:)(\d{1,6})\b")
+_NAME_PART = lazy_compile(r"[A-Z]?[a-z]{4,}")  # of a name such as keystorePassword or huge_pages
+_OLD_VALUE = lazy_compile(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]+)+")  # a port, address, path or host
+_LONGEST_PAIR = 100  # characters of two versions of a line that a title shows
+
+
+def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Report what is wrong with the lines of the service's configuration."""
+    lines = service_lines(inquiry)
+    yield from _peer_difference_faults(inquiry, {line.path for line in lines})
+    if inquiry.node == inquiry.trouble.node:
+        for message in inquiry.messages:
+            if Error.DENIED not in message.errors and not message.programs:
+                yield from (
+                    _rejected_line_fault(inquiry, message, *position) for position in _positions(message, lines)
+                )
+    yield _mentioned_lines_fault(inquiry, lines)
+
+
+@per_inquiry
+def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
+    """Return the lines of the resource's configuration files.
+
+    If several resources failed, a file's path must identify it.
+    """
+    files = config_files(inquiry.incident, inquiry.node)
+    if not files or not inquiry.resource:
+        return []
+    is_only_failed_resource = len(failures_of_resource(inquiry.incident, inquiry.resource)) == len(
+        failures(inquiry.incident)
+    )
+    named = {path for text in (*inquiry.messages, *inquiry.context) for path in text.paths}
+    folders = {posixpath.dirname(path) for path in named if path in files} - SHARED_FOLDERS
+    service_files = {
+        path
+        for path in files
+        if is_below(path, *folders)
+        or path in named
+        or any(matches_program_name(part, inquiry.service_names) for part in path.split("/"))
+    }
+    service_files -= _other_instances_files(inquiry, service_files) - named
+    return [
+        line
+        for path, file in files.items()
+        if path in service_files or (is_only_failed_resource and not service_files)
+        for line in file.lines
+    ]
+
+
+def config_line_parts(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:
+    """Yield a part that quotes a line, or shows how it differs on a node where the resource has not failed."""
+    for peer in inquiry.peers:
+        for difference in differing_lines(inquiry.incident, inquiry.node, peer):
+            if difference.local == line:
+                yield line_difference_part(inquiry, peer, difference)
+                return
+    yield inquiry.fact(Phrase('Line {line} of {path} is "{text}".', **_line_placeholders(line)), line.source)
+
+
+def line_number_text(line: ConfigLine) -> int | Phrase:
+    """Return the number of a line, and how it is counted if that is not the usual way."""
+    return line.number or Phrase("{number} (not counting comments and empty lines)", number=line.rank)
+
+
+def _line_placeholders(line: ConfigLine) -> dict[str, object]:
+    return {"line": line_number_text(line), "path": line.path, "text": shortened(line.text)}
+
+
+def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
+    """Report the lines that still contain the old value of a resource parameter that changed since the last good start."""
+    incident, failed_us, lines = inquiry.incident, inquiry.trouble.time_us, service_lines(inquiry)
+    run = last_good_run(incident, inquiry.resource, None, None) if lines else None
+    if run is None or failed_us is None:
+        return
+    configured = next(configurations(incident), None)
+    current = set()
+    if configured:
+        current = {value for resource in configured.resources for value in resource.parameters.values()}
+    for change in changes_of(incident):
+        old = change.before
+        if not old or not change.after:
+            continue
+        kind, _, name = change.name_text.partition(" ")
+        is_in_period = run.begin_us < change.time_us and (change.since_us or change.time_us) <= failed_us
+        if kind != "params" or not is_in_period or old in current or not _OLD_VALUE.fullmatch(old):
+            continue
+        if stale := [line for line in lines if has_name(line.text, old)][:_MAX_LINES]:
+            words = {"old": old, "new": change.after, "name": name, "other": change.subject, "node": inquiry.node}
+            title = Phrase(
+                "{path} still names {old}, but {name} of {other} was changed to {new}", path=stale[0].path, **words
+            )
+            parts = tuple(part for line in stale for part in config_line_parts(inquiry, line))
+            fix = (
+                Phrase(
+                    "Replace {old} with {new} in line {line} of {path} on {node}.", **words, **_line_placeholders(line)
+                )
+                for line in stale
+            )
+            is_named = any(has_name(message.words, old) for message in inquiry.messages)
+            yield Fault(CERTAIN if is_named else LIKELY, old, title, parts, tuple(fix))
+
+
+def _peer_difference_faults(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
+    """Report the files with other lines than on a node where the resource has run, first the lines that a message names."""
+    if not paths:
+        return
+    past_nodes = {run.node for run in run_intervals_of(inquiry.incident, inquiry.resource)}
+    peer = next((peer for peer in inquiry.peers if peer in past_nodes), None)
+    if peer is None:
+        return
+    differences = grouped(differing_lines(inquiry.incident, inquiry.node, peer), lambda difference: difference.path)
+    for path in sorted(paths):
+        status = status_of(inquiry.incident, inquiry.node, path)
+        file_differences = differences.get(path, [])
+        if file_differences and not (status and inquiry.is_unchanged(status)):
+            named = [difference for difference in file_differences if _is_difference_mentioned(inquiry, difference)]
+            reported = (named or file_differences)[:_MAX_LINES]
+            parts = tuple(line_difference_part(inquiry, peer, difference) for difference in reported)
+            if named or len(file_differences) == 1:
+                title = _difference_title(reported[0], peer)
+            else:
+                title = Phrase("{path} differs from that of {peer}", path=path, peer=peer)
+            fix = tuple(_match_peer_step(inquiry, peer, difference) for difference in reported)
+            is_rejected = any(
+                path in message.paths and message.errors <= {*CONTENT_ERRORS} for message in inquiry.messages
+            )
+            confidence = LIKELY if named or is_rejected else POSSIBLE
+            yield Fault(confidence, path, title, parts, fix, only_locates=not named)
+
+
+def _is_difference_mentioned(inquiry: Inquiry, difference: LineDifference) -> bool:
+    """Say whether a message mentions a differing line: its position, its key, or a word that differs between the nodes."""
+    local, other = (set(_WORD.findall(line.text)) if line else set() for line in (difference.local, difference.other))
+    line = difference.local or difference.other
+    words = local ^ other
+    if line:
+        words.add(key_of(line))
+    position = difference.local and (difference.path, difference.local.number)
+    return any(
+        position in message.lines
+        or _has_line_number(message, difference.local)
+        or any(_mentions(message, word) for word in words)
+        for message in inquiry.messages
+    )
+
+
+def _has_line_number(message: Message, line: ConfigLine | None) -> bool:
+    """Say whether a message that names no file has the number of a line."""
+    number = _LINE_NUMBER.search(message.words)
+    return bool(line and number and not message.paths and int(number[1]) == line.number)
+
+
+def _mentions(message: Message, word: str) -> bool:
+    if _DISTINCTIVE.match(word):
+        variants = [word, word.replace("_", " ")]
+        if "/" not in word and "." not in word:
+            ending = " ".join(_NAME_PART.findall(word)[-2:]).lower()
+            if " " in ending:
+                variants.append(ending)
+        return any(has_name(message.words, variant) for variant in variants)
+    return word in (*_QUOTED.findall(message.words), *map(str, message.ports))
+
+
+def _difference_title(difference: LineDifference, peer: str) -> Phrase:
+    local, other = (line and shortened(line.text) for line in (difference.local, difference.other))
+    words = {"path": difference.path, "own": local, "other": other, "peer": peer}
+    if local and other and len(local) + len(other) <= _LONGEST_PAIR:
+        return Phrase('{path} has "{own}" instead of "{other}"', **words)
+    if local:
+        return Phrase('{path} has "{own}", unlike on {peer}', **words)
+    return Phrase('{path} lacks "{other}"', **words)
+
+
+def line_difference_part(inquiry: Inquiry, peer: str, difference: LineDifference) -> Part:
+    """Return the sentence about a line that two nodes have with other values, or that one of them lacks."""
+    path, local, other = difference
+    words = {"path": path, "node": inquiry.node, "peer": peer}
+    sources = [line.source for line in (local, other) if line]
+    if local and other:
+        sentence = Phrase(
+            '{path} has "{own}" on {node}, and "{other}" on {peer}.',
+            own=shortened(local.text),
+            other=shortened(other.text),
+            **words,
+        )
+    else:
+        if local:
+            text, has, lacks = local.text, inquiry.node, peer
+        else:
+            text = other.text if other else ""
+            has, lacks = peer, inquiry.node
+        sentence = Phrase(
+            '{path} has "{text}" on {node}, but not on {peer}.', path=path, text=shortened(text), node=has, peer=lacks
+        )
+    return inquiry.difference(sentence, *sources)
+
+
+def _match_peer_step(inquiry: Inquiry, peer: str, difference: LineDifference) -> Phrase:
+    path, local, other = difference
+    words = {
+        "path": path,
+        "node": inquiry.node,
+        "peer": peer,
+        "line": local and line_number_text(local),
+        "text": other and shortened(other.text),
+    }
+    if local and other:
+        return Phrase('Change line {line} of {path} on {node} to "{text}", as on {peer}.', **words)
+    if local:
+        return Phrase("Remove line {line} of {path} on {node}, unless that node needs it.", **words)
+    return Phrase('Add "{text}" to {path} on {node}, as on {peer}.', **words)
+
+
+def _positions(message: Message, lines: Sequence[ConfigLine]) -> list[tuple[str, int]]:
+    """Return the (path, line number) pairs that a message points to.
+
+    The message may give the file and the number separately, or only the file's base name.
+    """
+    if message.lines or not (number := _LINE_NUMBER.search(message.words)):
+        return message.lines
+    paths = {line.path for line in lines}
+    named = [path for path in paths if posixpath.basename(path) in message.words]
+    return [(named[0], int(number[1]))] if len(named) == 1 else []
+
+
+def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: int) -> Fault | None:
+    """Report the line of a configuration file that a message names."""
+    is_data = not has_fixed_content(path) and not path.endswith(".conf")
+    if is_data or is_below(path, *_PROGRAM_DIRECTORIES) or path.endswith(_SOURCE_CODE_SUFFIXES):
+        return None
+    file = config_files(inquiry.incident, inquiry.node).get(path)
+    line = next((line for line in file.lines if line.number == number), None) if file else None
+    status = status_of(inquiry.incident, inquiry.node, path)
+    if line is None or (status and is_later(status.modified_us, inquiry.failed_us)):  # edited since
+        step = Phrase(
+            "Correct line {line} of {path} on {node}. To see that line:", line=number, path=path, node=inquiry.node
+        )
+        fix = inquiry.on_node(step, repairs.SHOW_LINE.fill(line=str(number), path=path))
+        return Fault(LIKELY, path, "", (), fix)
+    step = Phrase('Correct line {line} of {path} on {node}: "{text}".', node=inquiry.node, **_line_placeholders(line))
+    title: str = Phrase('line {line} of {path} is "{text}"', **_line_placeholders(line))
+    parts = tuple(config_line_parts(inquiry, line))
+    is_shown = has_name(message.words, key_of(line)) or any(
+        _mentions(message, word) for word in _WORD.findall(line.text)
+    )
+    if not is_shown and _has_worked(inquiry, line):
+        return None  # parsers often notice a mistake some lines later, or in the file that includes it
+    if is_shown or line.text.startswith("***"):
+        title = ""
+    return Fault(LIKELY, path, title, parts, (step,), only_locates=True)
+
+
+def _has_worked(inquiry: Inquiry, line: ConfigLine) -> bool:
+    """Say whether the service has started with a line, on this node or another."""
+    incident = inquiry.incident
+    status = status_of(incident, inquiry.node, line.path)
+    if status and inquiry.is_unchanged(status):
+        return True
+    for peer in inquiry.peers:
+        file, status = config_files(incident, peer).get(line.path), status_of(incident, peer, line.path)
+        is_proven = peer == inquiry.working_peer or (status and inquiry._replace(node=peer).is_unchanged(status))
+        if file and is_proven and any(other.text == line.text for other in file.lines):
+            return True
+    return False
+
+
+def _mentioned_lines_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
+    """Return a fault for the few configuration lines that contain the subject of an error."""
+    named = [
+        line
+        for line in lines
+        if any(
+            word != line.path and _is_error_subject(message, word) and not _is_only_include_glob(line, word, message)
+            for message in inquiry.messages
+            for word in _WORD.findall(line.text)
+            if not _is_existing_path(inquiry, word)
+        )
+    ]
+    if not 0 < len(named) <= _MAX_LINES:
+        return None
+    fix = (
+        Phrase(
+            'Check line {line} of {path} on {node}, which matches the message: "{text}".',
+            node=inquiry.node,
+            **_line_placeholders(line),
+        )
+        for line in named
+    )
+    parts = tuple(part for line in named for part in config_line_parts(inquiry, line))
+    return Fault(LIKELY, f"{named[0].path}:{named[0].number}", "", parts, tuple(fix), only_locates=True)
+
+
+def _is_only_include_glob(line: ConfigLine, folder: str, message: Message) -> bool:
+    """Say whether a line has a pattern for the files of a folder, while a message is about just one of them."""
+    pattern = f"{folder}/*"
+    return pattern in line.text and pattern not in message.words and f"{folder}/" in message.words
+
+
+def _is_error_subject(message: Message, word: str) -> bool:
+    """Say whether a word is the subject of an error.
+
+    Except for network and login errors, any distinctive word counts.
+    """
+    if message.errors & {*NETWORK_ERRORS, Error.LOGIN}:
+        return word in subjects_of(message)
+    return _mentions(message, word)
+
+
+def _other_instances_files(inquiry: Inquiry, paths: set[str]) -> set[str]:
+    """Return the files of the same software that belong to another instance than the resource runs."""
+    parameter_paths = [value for value in inquiry.parameters.values() if value.startswith("/")]
+    instance = inquiry.trouble.agent_type.partition("@")[2].removesuffix(".service")
+    instance_files = {
+        path for path in paths if is_below(path, *parameter_paths) or (instance and instance.replace("-", "/") in path)
+    }
+    names = set(map(posixpath.basename, instance_files))
+    return {path for path in paths - instance_files if posixpath.basename(path) in names}
+
+
+def _is_existing_path(inquiry: Inquiry, word: str) -> bool:
+    """Say whether a word is a path that exists. An error about it concerns that file, not the line that names it."""
+    status = status_of(inquiry.incident, inquiry.node, word) if word.startswith("/") else None
+    return status is not None and status.exists

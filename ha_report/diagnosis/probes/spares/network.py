@@ -1,0 +1,365 @@
+"""Finds network faults on a spare node: links, addresses, names, ports, the firewall and routes."""
+
+from collections.abc import Iterator
+from itertools import islice
+
+from ha_report.cluster.config.constraint_graph import is_linked
+from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS, address_resources
+from ha_report.cluster.config.lookups import agent_type, configurations, known_nodes
+from ha_report.cluster.model.configuration import Interface, ListeningPort
+from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.model.node_system import Need
+from ha_report.cluster.nodes.access_results import need_tests_on
+from ha_report.cluster.nodes.firewall import Packet, blocked_only_on, packets_for_address
+from ha_report.cluster.nodes.node_lookups import listeners_on, sysctl_of
+from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, network_at, network_of
+from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.nodes.service_needs import ports_of, possible_hosts
+from ha_report.diagnosis.advice import networking, repairs
+from ha_report.diagnosis.probes.addresses import address_faults, probe_address, probe_name
+from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
+from ha_report.diagnosis.probes.ports import holder_of, probe_port
+from ha_report.diagnosis.probes.spares.comparison import SpareComparison
+from ha_report.logs.lines.named_things import Message
+from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+
+_NONLOCAL_BIND = "net.ipv4.ip_nonlocal_bind"
+_FIRST_UNPRIVILEGED_PORT = "net.ipv4.ip_unprivileged_port_start"
+_NO_IPV6 = "net.ipv6.conf.all.disable_ipv6"
+
+
+def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Report what would keep the service from listening, from being reached by clients, or from reaching its servers."""
+    if inquiry.trouble.agent_type in ADDRESS_AGENTS:
+        yield _link_fault(inquiry)
+        address = inquiry.trouble.named.get("ip", "").partition("/")[0]
+        yield _firewall_fault(inquiry, address, packets_for_address(inquiry.incident, address))
+        return
+    for port in ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource):
+        yield _port_in_use_fault(inquiry, port)
+        receiver = port.address.strip("[]") if port.address.startswith(("127.", "[::1]")) else None
+        yield _firewall_fault(inquiry, str(port.port), [Packet("in", port.protocol, port.port, receiver=receiver)])
+    hosts = [host for host, _, _ in possible_hosts(inquiry.incident, inquiry.peers[0], inquiry.resource)]
+    hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
+    results = need_tests_on(inquiry.incident, inquiry.node)
+    hosts = [row.word(1) if (row := results.row("address", host)) else host for host in hosts]
+    host_faults = address_faults(inquiry._replace(context=tuple(map(Message, hosts))))
+    yield from (
+        fault._replace(kind=fault.kind or "no-route")
+        for fault in host_faults
+        if fault and not _has_route_resource(inquiry, fault.culprit)
+    )
+
+
+def _has_route_resource(inquiry: Inquiry, address: str) -> bool:
+    """Say whether a resource of the cluster sets the route to an address."""
+    resources = (resource for latest in islice(configurations(inquiry.incident), 1) for resource in latest.resources)
+    routes = (
+        resource.parameters.get("destination", "") for resource in resources if agent_type(resource.agent) == "Route"
+    )
+    networks = (network_of(*route.partition("/")[::2]) for route in routes)
+    return (ip := ip_of(address)) is not None and any(network and ip in network for network in networks)
+
+
+def _interface(inquiry: Inquiry, node: str) -> Interface | None:
+    """Return the interface that an address takes on a node."""
+    network, parameters = network_at(inquiry.incident, node, None), inquiry.trouble.named
+    if network is None:
+        return None
+    if parameters.get("nic"):
+        names = [parameters["nic"]]
+    else:
+        names = [name for name, _ in network.in_segment(parameters.get("ip", ""))]
+    interfaces = [
+        interface
+        for interface in network.interfaces
+        if base_interface_name(interface.name) in map(base_interface_name, names)
+    ]
+    return max(interfaces, key=lambda interface: bool(interface.carrier), default=None)
+
+
+def _link_fault(inquiry: Inquiry) -> Fault | None:
+    on_spare, on_active = _interface(inquiry, inquiry.node), _interface(inquiry, inquiry.peers[0])
+    if on_spare is None:
+        return None
+    nic = base_interface_name(on_spare.name)
+    words = {"nic": nic, "node": inquiry.node, "peer": inquiry.peers[0]}
+    if on_spare.up and on_spare.carrier is False:
+        fact = Phrase(
+            "{nic} of {node} has no carrier: the address would start there, and nobody would reach it.", **words
+        )
+        step = Phrase("Check the cable and the switch port of {nic}. This must then show LOWER_UP:", **words)
+        fix = step, networking.INTERFACE.fill(nic=nic)
+        return inquiry.risk("no-carrier", nic, inquiry.fact(fact, on_spare.source), *fix)
+    if on_active and on_spare.mtu and on_active.mtu and on_spare.mtu != on_active.mtu:
+        differs = Phrase(
+            "The MTU of {nic} is {own} on {node}, and {good} on {peer}.",
+            own=str(on_spare.mtu),
+            good=str(on_active.mtu),
+            **words,
+        )
+        fix = (Phrase("Set the same MTU on all nodes. Then check:"), networking.INTERFACE.fill(nic=nic))
+        return inquiry.risk("other-mtu", nic, inquiry.difference(differs, on_spare.source, on_active.source), *fix)
+    return None
+
+
+def _port_in_use_fault(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
+    """Return a fault if another process on the spare holds a port that the service listens on."""
+    fault, holder = probe_port(inquiry, wanted.port, wanted).fault, holder_of(inquiry, wanted.port, wanted)
+    if fault is None or holder is None:
+        return None
+    # The cluster may stop a resource of its own first.
+    processes = (
+        need.thing.split()[0] for need in system_of(inquiry.incident, inquiry.node).needs if need.kind == "process"
+    )
+    are_processes_recorded = any(need.kind == "process" for need in system_of(inquiry.incident, inquiry.peers[0]).needs)
+    is_unmanaged_process = (
+        are_processes_recorded
+        and holder.process is not None
+        and not _is_activation_socket(inquiry, holder)
+        and str(holder.pid) not in processes
+    )
+    rc = None
+    if is_unmanaged_process and holder.address.startswith("[") == wanted.address.startswith("["):
+        rc = OcfRc.UNKNOWN_ERROR
+    return fault._replace(culprit=f"port {wanted.port}", rc=rc)
+
+
+def _is_activation_socket(inquiry: Inquiry, holder: ListeningPort) -> bool:
+    """Say whether systemd may hold a port for the service itself."""
+    unit = inquiry.unit
+    return holder.pid == 1 and bool(unit.words("TriggeredBy"))
+
+
+def _firewall_fault(inquiry: Inquiry, target: str, packets: list[Packet]) -> Fault | None:
+    """Return a fault if only this node's firewall keeps clients from a port or address."""
+    words = {"node": inquiry.node, "peer": inquiry.peers[0]}
+    for packet in packets:
+        if rules := blocked_only_on(inquiry.incident, inquiry.node, inquiry.peers[0], packet):
+            sentence = Phrase(
+                "The firewall of {node} drops what no rule accepts, and unlike on {peer}, no rule accepts {port}.",
+                port=target,
+                **words,
+            )
+            if rules[0].conditions:
+                sentence = Phrase(
+                    'The firewall of {node} has the rule "{rule}", which blocks {port}.',
+                    rule=rules[0].text,
+                    port=target,
+                    **words,
+                )
+            step = Phrase("Copy the firewall rules of {peer} to {node}. List them:", **words)
+            differs = inquiry.difference(sentence, *(rule.source for rule in rules))
+            return inquiry.risk("firewall", rules[0].text, differs, step, networking.NFTABLES_RULES)
+    return None
+
+
+def endpoint_faults(service: SpareComparison) -> Iterator[Fault | None]:
+    """Report what would keep the service from listening as it does on the active node, or from reaching its servers."""
+    ports = ports_of(service.incident, service.inquiry.peers[0], service.inquiry.resource)
+    bound = {port.address for port in ports}
+    for need in _hosts_for_spare(service):
+        address = next(iter(_addresses_on_spare(service, need)), "")
+        is_bound = need.kind == "binds" or any(
+            port.address == address and _port(need) in (None, port.port) for port in ports
+        )
+        fault = _name_resolution_fault(service, need)
+        if not fault and is_bound:
+            fault = _foreign_address_fault(service, need, address, bound)
+        yield fault
+    for port in ports:
+        yield _kernel_restriction_fault(service, port) or _unconfigured_port_fault(service, port)
+    yield from _different_server_faults(service)
+    yield from _missing_local_server_faults(service)
+
+
+def _host(need: Need) -> str:
+    return need.word(0).partition(":")[0]
+
+
+def _port(need: Need) -> int | None:
+    port = need.word(0).partition(":")[2][:5]
+    return int(port) if port.isdecimal() else None
+
+
+def _origin_name(need: Need) -> str:
+    return need.word(1) if need.word(1).startswith("/") else need.resource
+
+
+def _hosts_for_spare(service: SpareComparison) -> list[Need]:
+    """Return the hosts that the spare's configuration names; a node records only the names that it can resolve."""
+    with_unknown_names = {need.thing for need in service.on_spare("unresolved")}
+    inherited = [
+        need
+        for need in service.on_active("host", "binds")
+        if not service.differs_on_spare(need.word(1)) or (need.word(1) in with_unknown_names and not ip_of(_host(need)))
+    ]
+    return [*service.on_spare("host", "binds"), *inherited]
+
+
+def _addresses_on_spare(service: SpareComparison, need: Need) -> list[str]:
+    row = service.spare.row("address", _host(need))
+    words = row.thing.split() if row else [_host(need)]
+    return [word for word in words if ip_of(word)]
+
+
+def _has_static_address(service: SpareComparison, node: str, address: str) -> bool:
+    """Say whether an address is a static address of a node."""
+    network = network_at(service.incident, node, None)
+    is_floating = any(address == other for _, other in address_resources(service.incident))
+    return address.startswith("127.") or bool(
+        network and ip_of(address) and network.find_address(address) and not is_floating
+    )
+
+
+def _is_node(service: SpareComparison, host: str) -> bool:
+    nodes = known_nodes(service.incident)
+    return any(
+        host.partition(".")[0] == node.partition(".")[0] or _has_static_address(service, node, host) for node in nodes
+    )
+
+
+def _name_resolution_fault(service: SpareComparison, need: Need) -> Fault | None:
+    name = _host(need)
+    on_spare, on_active = service.spare.row("address", name), service.active.row("address", name)
+    if (
+        on_spare is None
+        or on_active is None
+        or not ip_of(on_active.word(1))
+        or name == "localhost"
+        or _is_node(service, name)
+    ):
+        return None
+    is_local_on_both = _has_static_address(service, service.nodes["node"], on_spare.word(1)) and _has_static_address(
+        service, service.nodes["peer"], on_active.word(1)
+    )
+    if is_local_on_both or not set(on_spare.thing.split()[1:]).isdisjoint(on_active.thing.split()[1:]):
+        return None
+    words = {"name": name, "own": on_spare.word(1), "good": on_active.word(1), **service.nodes}
+    if not ip_of(on_spare.word(1)):
+        fault = probe_name(service.inquiry, name).fault
+        return fault and fault._replace(kind="no-name", rc=OcfRc.UNKNOWN_ERROR if on_spare.word(1) == "none" else None)
+    sentence = Phrase("{name} resolves to {own} on {node}, and to {good} on {peer}.", **words)
+    # A name server may rotate its answers.
+    is_certain = any(row.address == on_spare.word(1) for row in system_of(service.incident, service.inquiry.node).hosts)
+    step = Phrase("Correct /etc/hosts or the name servers of {node}.", **words)
+    return service.fault("no-name", name, sentence, [on_spare.source, on_active.source], step, is_certain=is_certain)
+
+
+def _foreign_address_fault(service: SpareComparison, need: Need, address: str, bound: set[str]) -> Fault | None:
+    """Report an address to listen on that the spare will not have."""
+    ip = ip_of(address)
+    if ip is None or probe_address(service.inquiry, ip).fault is None:
+        return None
+    providers = [resource.id for resource, other in address_resources(service.incident) if other == address]
+    is_ordered = any(is_linked(service.incident, "order", service.inquiry.resource, name) for name in providers)
+    if is_ordered:
+        return None
+    words = {"file": _origin_name(need), "address": address, **service.nodes}
+    if _has_static_address(service, service.nodes["peer"], address):
+        sentence = Phrase("On {node}, {file} makes the service listen on {address}, which only {peer} has.", **words)
+    elif providers or address in bound:
+        if _sysctls(service, _NONLOCAL_BIND) != (0, 1):
+            return None
+        return _sysctl_fault(service, _NONLOCAL_BIND, address)
+    elif all(_host(need) != _host(other) for other in service.on_active("binds")):
+        sentence = Phrase(
+            "On {node}, {file} makes the service listen on {address}, which {node} does not have.", **words
+        )
+    else:
+        return None
+    step = Phrase("Use the service's cluster address there, or that of {node}.", **words)
+    return service.fault("no-address", address, sentence, [need.source], step)
+
+
+def _sysctls(service: SpareComparison, name: str) -> tuple[int, ...]:
+    """Return a kernel setting on the spare and on the active node; -1 where it is not known."""
+    rows = (sysctl_of(service.incident, node, name) for node in service.nodes.values())
+    return tuple(int(row.value[:20]) if row and row.value.isdecimal() else -1 for row in rows)
+
+
+def _kernel_restriction_fault(service: SpareComparison, port: ListeningPort) -> Fault | None:
+    on_spare, on_active = _sysctls(service, _FIRST_UNPRIVILEGED_PORT)
+    unit = service.inquiry.unit
+    is_privileged = service.starts_as_root or "cap_net_bind_service" in unit.words("AmbientCapabilities")
+    if 0 <= on_active <= port.port < on_spare and not is_privileged:
+        return _sysctl_fault(service, _FIRST_UNPRIVILEGED_PORT, f"{port.address}:{port.port}")
+    if port.address == "[::1]" and _sysctls(service, _NO_IPV6) == (1, 0):  # many servers go on with IPv4 alone
+        return _sysctl_fault(service, _NO_IPV6, port.address)._replace(rc=None)
+    return None
+
+
+def _sysctl_fault(service: SpareComparison, name: str, endpoint: str) -> Fault:
+    on_spare, on_active = _sysctls(service, name)
+    words = {"name": name, "own": str(on_spare), "good": str(on_active), "endpoint": endpoint, **service.nodes}
+    sentence = Phrase(
+        "{name} is {own} on {node} ({peer}: {good}), so the service cannot listen on {endpoint}.", **words
+    )
+    row = sysctl_of(service.incident, service.inquiry.node, name)
+    fix = Phrase("Set it, also in /etc/sysctl.d:"), repairs.SET_SYSCTL.fill(setting=f"{name}={on_active}")
+    return service.fault("kernel-setting", name, sentence, [row.source if row else None], *fix)
+
+
+def _unconfigured_port_fault(service: SpareComparison, port: ListeningPort) -> Fault | None:
+    need = next((need for need in service.on_active("port") if need.number(0) == port.port), None)
+    if (
+        need is None
+        or not service.differs_on_spare(need.word(1))
+        or any(row.number(0) == port.port for row in service.on_spare("port"))
+    ):
+        return None
+    words = {"file": _origin_name(need), "port": str(port.port), **service.nodes}
+    sentence = Phrase(
+        "The service listens on port {port}, which {file} sets on {peer}. Nothing sets it on {node}.", **words
+    )
+    step = Phrase("If clients use that port, set it on {node}, too.", **words)
+    return service.fault("other-setting", words["file"], sentence, [need.source], step, is_certain=False)
+
+
+def _different_server_faults(service: SpareComparison) -> Iterator[Fault]:
+    """Report the files that name other servers on the spare.  Nodes may name themselves, or each other."""
+    on_active, on_spare = (
+        {
+            need.thing: need
+            for need in rows
+            if (_port(need) and _host(need).startswith(("127.", "localhost"))) or not _is_node(service, _host(need))
+        }
+        for rows in (service.on_active("host"), service.on_spare("host"))
+    )
+    for need in (
+        need for text, need in on_active.items() if text not in on_spare and service.has_other_settings(need.word(1))
+    ):
+        others = [
+            row.word(0) for text, row in on_spare.items() if text not in on_active and row.word(1) == need.word(1)
+        ]
+        if _addresses_on_spare(service, need) and any(
+            row.thing == need.word(1) for row in service.on_spare("unresolved")
+        ):
+            others = others or [Phrase("a host that does not resolve")]
+        if others:
+            words = {"file": _origin_name(need), "good": need.word(0), "own": listed(others), **service.nodes}
+            sentence = Phrase("{file} names {good} on {peer}, but {own} on {node}.", **words)
+            step = Phrase("Correct it on {node}, unless both are valid.", **words)
+            yield service.fault("other-setting", words["file"], sentence, [need.source], step, is_certain=False)
+
+
+def _missing_local_server_faults(service: SpareComparison) -> Iterator[Fault]:
+    """Report the local servers that the service uses on the active node, and that neither the cluster nor the spare runs."""
+    incident, active_node, node = service.incident, service.inquiry.peers[0], service.inquiry.node
+    managed_pids = {need.number(0) for need in system_of(incident, active_node).needs if need.kind == "process"}
+    for need in service.on_active("peer", "host"):
+        port = _port(need) if _host(need).startswith(("127.", "localhost")) else None
+        server = next(iter(listeners_on(incident, active_node, port)), None) if port else None
+        if (
+            server
+            and server.pid not in managed_pids
+            and listeners_on(incident, node)
+            and not listeners_on(incident, node, port)
+        ):
+            words = {"process": server.process or "?", "endpoint": need.word(0), **service.nodes}
+            sentence = Phrase("The service uses {process} at {endpoint}, where nothing listens on {node}.", **words)
+            step = Phrase("Start that server on {node}, unless it starts with the service.", **words)
+            yield service.fault(
+                "no-route", f"port {port}", sentence, [need.source, server.source], step, is_certain=False
+            )

@@ -1,0 +1,188 @@
+"""Lists what people, jobs and configuration tools did on a node before a failure, from its changes and its system log."""
+
+import posixpath
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.changes.model import CHANGED, COMMAND, FILE, PACKAGE, Change
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import configured_resources
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.time_tolerances import PACKAGE_INSTALL_TIME
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.files.sudo_arguments import FILE_UTILITIES
+from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.lines.message_form import clause_of
+from ha_report.logs.lines.system_log import lines_up_to
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+_MESSAGE = lazy_compile(r" (?P<program>[A-Za-z][\w.@/-]{0,80})(?:\[\d+\])?: (?P<words>.*)")
+_UNIT_BEGIN = lazy_compile(r"(?P<verb>Starting|Started|Stopping) (?P<unit>[\w@.:-]+\.service)\b")
+_UNIT_END = lazy_compile(
+    r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |\.$|: Deactivated|: Succeeded|: Failed with)"
+)
+_UNIT_COMMAND = lazy_compile(r"\bsystemctl [a-z][a-z-]+")  # without its verb, it says nothing
+_CRON = lazy_compile(r"\(\S+\) CMD \((.+)\)")
+_SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
+_ROUTINE_PROGRAM = lazy_compile(
+    r"user[@-]|pacemaker|corosync|pcsd|sbd|ssh|dbus|ha-report|systemd-(?!tmpfiles|sysctl)|sudo$|su$|kernel$|crm|cib"
+)
+_CONFIGURATION_TOOL = lazy_compile(
+    r"ansible|puppet|salt|chef|cf-agent|cloud-init|user(?:mod|del)|group(?:mod|del)|gpasswd|chage|(?:ch)?passwd"
+)
+_IGNORED_COMMAND = lazy_compile(r"(?:crm\w*|pcs|cibadmin) |systemctl (?:daemon-reload|reset-failed)")
+
+
+@dataclass(eq=False)
+class Activity:
+    """A change, a run of a job, or a step of a configuration tool."""
+
+    name: str  # of the program, unit, package or file
+    clause: str  # "logrotate.service ran"
+    begin_us: int
+    texts: list[tuple[str, Source]] = field(default_factory=list)  # its description, commands and log lines
+    end_us: int | None = None  # None: no line shows it
+    change: Change | None = None
+    is_stop: bool = False
+    is_job: bool = False  # systemd logs its end, so a missing end means that it was still running
+
+
+@per_incident
+def activities_before(incident: Incident, node: str, end_us: int, since_us: int = 0) -> list[Activity]:
+    """Return what was done on a node up to a time, in order.  What began before `since_us` may be missing."""
+    edits = (change for change in changes_on_node(incident, node) if change.time_us <= end_us)
+    activities = [*map(_activity_of_change, edits), *_logged_activities(incident, node, end_us, since_us)]
+    scripts = gathered_sections(incident, node, "culprits.txt")
+    for activity in activities:
+        activity.texts += [
+            (Phrase("its script mentions {words}", words=line.text), Source(line.file, line.line))
+            for line in scripts.get(f"job {activity.name}", ())
+        ]
+    return sorted(activities, key=lambda activity: activity.begin_us)
+
+
+@per_incident
+def changes_on_node(incident: Incident, node: str) -> list[Change]:
+    """Return the commands, edits and package changes on a node, without the requests to the cluster."""
+    changes = (change for change in changes_of(incident) if change.node == node)
+    return [
+        change
+        for change in changes
+        if change.kind in (COMMAND, FILE, PACKAGE) and not _IGNORED_COMMAND.match(change.command_text)
+    ]
+
+
+def is_file_change(activity: Activity) -> bool:
+    """Say whether an activity is the change of one file."""
+    return activity.change is not None and activity.change.kind == FILE
+
+
+def edits_accounts(activity: Activity) -> bool:
+    """Say whether an activity is a run of a program that changes or deletes users or groups."""
+    return activity.name in ("usermod", "userdel", "groupmod", "groupdel", "gpasswd", "deluser")
+
+
+def was_running(activity: Activity, time_us: int) -> bool:
+    """Say whether an activity was running at `time_us`, to the second."""
+    default_duration = PACKAGE_INSTALL_TIME if activity.change and activity.change.kind == PACKAGE else SECOND
+    assumed_end_us = time_us if activity.is_job else activity.begin_us + default_duration
+    end_us = activity.end_us or assumed_end_us
+    return activity.begin_us // SECOND <= time_us // SECOND <= end_us // SECOND
+
+
+def _activity_of_change(change: Change) -> Activity:
+    name = posixpath.basename(change.subject)
+    if change.kind == PACKAGE:
+        clause = Phrase("the package {package} was changed", package=name)
+        if change.effect == "installed":
+            clause = Phrase("the package {package} was installed", package=name)
+    elif change.kind == FILE and change.effect == CHANGED and change.command:
+        clause = Phrase("{user} ran {name}", user=change.user, name=change.command.partition(" ")[0])
+    elif change.kind == FILE:
+        if change.user:
+            clause = Phrase("{user} changed {name}", user=change.user, name=name)
+        else:
+            clause = Phrase("{name} was changed", name=name)
+    elif name in FILE_UTILITIES and (target := change.command_text.split()[-1]).startswith("/"):
+        moved = [word for word in change.command_text.split()[1:-1] if name == "mv" and word.startswith("/")]
+        clause = Phrase("{user} changed {name}", user=change.user, name=target)
+        if moved:
+            clause = Phrase("{user} moved {name}", user=change.user, name=moved[0])
+    elif change.command and (request := _UNIT_COMMAND.search(change.command)):
+        clause = Phrase("{user} ran {name}", user=change.user, name=request[0])
+    else:
+        clause = Phrase("{user} ran {name}", user=change.user, name=name)
+    text = change.command_text if change.kind == COMMAND else change.subject
+    return Activity(name, clause, change.time_us, [(text, source) for source in change.sources[:1]], change=change)
+
+
+def _logged_activities(incident: Incident, node: str, end_us: int, since_us: int) -> Iterator[Activity]:
+    """Yield the units, cron jobs and tools in the system log, each with the lines that it wrote."""
+    managed_units = {unit_name(resource.agent) for resource in configured_resources(incident)}
+    latest_by_name: dict[str, Activity] = {}  # by the name under which it logs
+    for time_us, line in lines_up_to(incident, node, end_us, since_us, _message_in):
+        if (match := _message_in(line.text)) is None:
+            continue
+        program, words = match["program"], match["words"]
+        unit_end = _UNIT_END.match(words) if program == "systemd" else None
+        if unit_end and (job := latest_by_name.get(program_stem(unit_end["unit"]))) and job.end_us is None:
+            job.end_us = time_us
+        elif activity := _activity_started_by(program, words, time_us, line):
+            if (
+                activity.name not in managed_units
+                and not _ROUTINE_PROGRAM.match(activity.name)
+                and incident.fields_of(line.text).node in (None, node)
+            ):
+                latest_by_name[program_stem(activity.name)] = activity
+                yield activity
+        elif writer := _writer_of(program, time_us, latest_by_name):
+            writer.texts.append((clause_of(words), Source(line.file, line.line)))
+
+
+def _writer_of(program: str, time_us: int, latest_by_name: Mapping[str, Activity]) -> Activity | None:
+    """Return the activity that logs as `program`.  The output of rm and the like belongs to the only unit under way."""
+    namesake = latest_by_name.get(program_stem(program))
+    if namesake and time_us <= (namesake.end_us or time_us) + SECOND:
+        return namesake
+    if program not in FILE_UTILITIES:
+        return None
+    units = (unit for unit in latest_by_name.values() if unit.name.endswith(".service") and not unit.is_stop)
+    running = [unit for unit in units if was_running(unit, time_us)]
+    return running[0] if len(running) == 1 else None
+
+
+def _message_in(line: str) -> re.Match[str] | None:
+    """Return the program and the words of a line, unless that program is routine."""
+    match = _MESSAGE.search(line)
+    return match if match and not _ROUTINE_PROGRAM.match(match["program"]) else None
+
+
+def program_stem(name: str) -> str:
+    """Return the name of a unit or file without its instance and suffix."""
+    return name.partition("@")[0].partition(".")[0]
+
+
+def _activity_started_by(program: str, words: str, time_us: int, line: Evidence) -> Activity | None:
+    """Return the activity that begins with a line."""
+    texts = [(words, Source(line.file, line.line))]
+    if program == "systemd" and (unit := _UNIT_BEGIN.match(words)):
+        name = unit["unit"]
+        if unit["verb"] == "Stopping":
+            clause = Phrase("{name} was stopped", name=name)
+        else:
+            clause = Phrase("{name} started", name=name)
+        return Activity(
+            name, clause, time_us, texts, is_stop=unit["verb"] == "Stopping", is_job=unit["verb"] == "Starting"
+        )
+    if command := _CRON.match(words):
+        name = posixpath.basename([*_SCRIPT.findall(command[1]), *command[1].split(), program][0])
+        return Activity(name, Phrase("the cron job {name} ran", name=name), time_us, texts)
+    if tool := _CONFIGURATION_TOOL.match(program) or (
+        words.startswith("ansible-") and _CONFIGURATION_TOOL.match(words)
+    ):
+        return Activity(tool[0], Phrase("{name} ran", name=tool[0]), time_us, texts, time_us)
+    return None

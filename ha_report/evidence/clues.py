@@ -1,0 +1,100 @@
+"""Turns messages into clues, and ranks them so that no program pushes out another."""
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.lines.message_clarity import Clarity, clarity
+from ha_report.logs.lines.message_form import is_complaint
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.logs.lines.whole_messages import is_stack_frame
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.routine import reports_trouble
+from ha_report.results.trouble_evidence import Clue
+from ha_report.times import instant
+
+_PLAIN_EXIT = lazy_compile(
+    r"code=exited,? status=1?\d?\d\b|Failed with result|Deactivated successfully|: Succeeded"
+)  # systemd's own codes begin at 200
+MAX_CLUES = 12  # of a part
+_MAX_LINES = 8  # of a message: its first and its last ones
+
+
+def clue_of(message: LogMessage) -> Clue:
+    """Return a message in one line, without the frames of a stack trace."""
+    texts = message.text.split("\n")
+    kept = [0, *(index for index in range(1, len(texts)) if not _is_frame(texts[index - 1], texts[index]))]
+    del kept[_MAX_LINES // 2 : -_MAX_LINES // 2]
+    pieces = []
+    for index in kept:
+        if index > 0 and index - 1 not in kept:
+            pieces.append("…")
+        pieces.append(texts[index][:MAX_QUOTE_LENGTH].strip())
+    lines = [message.lines[index] for index in kept if index < len(message.lines)]
+    text = " ".join(pieces)
+    return Clue(
+        text=text,
+        proof=tuple(line._replace(text=line.text[:MAX_QUOTE_LENGTH]) for line in lines),
+        time=instant(message.time_us) if message.time_us else None,
+        program=message.program or message.source.file.rpartition("/")[2],
+        is_minor=not _is_telling(message, text),
+    )
+
+
+def _is_telling(message: LogMessage, text: str) -> bool:
+    if message.program == "systemd":
+        return _PLAIN_EXIT.search(text) is None
+    if message.resource and message.level in ("info", "debug"):
+        return clarity(text) >= Clarity.REASON
+    return reports_trouble(message) or is_complaint(text) or clarity(text) >= Clarity.REASON
+
+
+def _is_frame(above: str, text: str) -> bool:
+    """Say whether a line is a frame, or the source code that Python prints below one."""
+    is_source = above.lstrip().startswith('File "') and "Error" not in text.partition(":")[0].partition("raise ")[0]
+    return is_source or is_stack_frame(text)
+
+
+def ranked(clues: Sequence[Clue], key: Callable[[int], Any], writers: Sequence[object] = ()) -> tuple[Clue, ...]:
+    """Return the best clues in their given order, each with its rank.  `key` sorts their indexes, the best first.
+
+    Their `writers` take turns, first with their complaints and then with the rest.
+    """
+    turns: Counter[object] = Counter()
+    places = {}
+    for index in sorted(range(len(clues)), key=key):
+        is_minor = clues[index].is_minor
+        writer = writers[index] if writers else None
+        turns[is_minor, writer] += 1
+        places[index] = is_minor, turns[is_minor, writer]
+    best = sorted(places, key=places.__getitem__)[:MAX_CLUES]
+    return tuple(clues[index]._replace(rank=best.index(index)) for index in sorted(best))
+
+
+def passage_clues(messages: Sequence[LogMessage]) -> tuple[Clue, ...]:
+    """Rank a passage: errors and reasons first, and otherwise from both ends, where programs say what went wrong."""
+    clues = [*map(clue_of, messages)]
+
+    def key(index: int) -> tuple[bool, int, int]:
+        message = messages[index]
+        signs = [
+            message.level in ("error", "crit"),
+            message.level in ("error", "crit", None),
+            clarity(clues[index].text) >= Clarity.REASON,
+        ]
+        return message.program == "systemd", -sum(signs), min(index, 2 * (len(clues) - index))
+
+    return ranked(clues, key, _writers(messages))
+
+
+def unusual_clues(messages: Sequence[LogMessage]) -> tuple[Clue, ...]:
+    """Rank messages in order of time: outsiders before other agents, then the clearest, then the latest."""
+    clues = [*map(clue_of, messages)]
+    return ranked(
+        clues, lambda index: (bool(messages[index].resource), -clarity(clues[index].text), -index), _writers(messages)
+    )
+
+
+def _writers(messages: Sequence[LogMessage]) -> list[object]:
+    return [(message.program, message.resource) for message in messages]  # an agent may have its service's name

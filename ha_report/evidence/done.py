@@ -1,0 +1,133 @@
+"""The commands, jobs, packages and changes before a trouble."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterable, Iterator
+from operator import attrgetter
+
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.changes.model import FILE, NODE_KINDS, Change
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import configured_resources
+from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
+from ha_report.cluster.operations.folded_failures import failures_between
+from ha_report.cluster.time_tolerances import RECENT_CHANGE, RECENT_COMMAND, START_MESSAGES_END, TROUBLE_ONSET
+from ha_report.evidence.clues import ranked
+from ha_report.evidence.used_things import UsedThings, used_things
+from ha_report.evidence.voice import UNIT, voice_of_resource
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.run_intervals import RunInterval, run_intervals_of
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.routine import baseline
+from ha_report.results.trouble_evidence import Clue
+from ha_report.times import instant
+from ha_report.translation import Phrase
+from ha_report.troubles.model import TimeRange, Trouble
+
+_MAX_CHANGES = 200  # that are looked at, the latest first
+_CRON_JOB = lazy_compile(r"\(\S+\) CMD \((?P<command>.+)\)")
+_UNIT_JOB = lazy_compile(r"(?P<verb>Starting|Started|Stopping|Reloading) (?P<unit>[\w@.:-]+\.(?:service|mount))\b")
+_OWN_UNITS = ("user@", "user-runtime-dir@", "pacemaker", "corosync", "dbus", "ha-report")
+# Shells are no changes, as sudo does not log what is done in them.
+_SUDO_SHELL = lazy_compile(
+    r"(?P<user>\S+) : .*\bUSER=(?P<account>\S+) ; .*COMMAND=\S*/(?P<command>(?:su|\w{0,2}sh)(?: .*)?)$"
+)
+
+
+def is_activity(message: LogMessage) -> bool:
+    """Say whether a message records a command or the start of a job."""
+    return "; COMMAND=" in message.text or _sentence_of(message) is not None
+
+
+def done_before(
+    incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]
+) -> tuple[Clue, ...]:
+    """Return what was done on the node or to the cluster.  What names the service counts since its last good start."""
+    changes = list(_changes(incident, trouble, period, used))
+    cited = {line for clue in changes for line in clue.proof}
+    jobs = [clue for clue in _jobs(incident, period, used, messages) if cited.isdisjoint(clue.proof)]
+    last_of_each = {clue.text: clue for clue in sorted((*changes, *jobs), key=attrgetter("time"))}
+    clues = sorted(last_of_each.values(), key=attrgetter("time"))
+    # The very last thing that was done, then what names the service, the latest first.
+    return ranked(clues, lambda index: (index < len(clues) - 1, not used.is_named_in(clues[index].text), -index))
+
+
+def since_last_start(incident: Incident, trouble: Trouble, period: TimeRange) -> int:
+    """Return from when on a change may be new to a service: its last good start, on this node or else on any."""
+    if trouble.resource:
+        for node in (trouble.node, None):
+            if started_us := last_good_start(incident, trouble.resource, node, period.end_us):
+                return started_us
+        runs = run_intervals_of(incident, trouble.resource)
+        starts = (run.begin_us for run in runs if run.first.is_exact and _has_lasted(run, period.end_us))
+        if started_us := max(starts, default=None):
+            return started_us
+    return period.begin_us - RECENT_CHANGE
+
+
+def _has_lasted(run: RunInterval, until_us: int) -> bool:
+    return min(run.end_us or until_us, until_us) - run.begin_us > START_MESSAGES_END
+
+
+def _changes(incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings) -> Iterator[Clue]:
+    changes = changes_of(incident)
+    first = bisect_left(changes, since_last_start(incident, trouble, period), key=attrgetter("time_us"))
+    end = bisect_right(changes, period.end_us, key=attrgetter("time_us"))
+    for change in changes[max(first, end - _MAX_CHANGES) : end]:
+        if not _can_concern(change, trouble):
+            continue
+        words = " ".join(filter(None, (change.subject, change.command, *change.resources)))
+        is_about_it = used.is_named_in(words)
+        if not is_about_it and trouble.resource and _is_of_other_failure(incident, words, period):
+            continue
+        is_on_node = change.kind in NODE_KINDS
+        look_back_us = RECENT_COMMAND if is_on_node else 0
+        if is_about_it or change.time_us >= period.begin_us - look_back_us:
+            is_telling = is_about_it or (is_on_node and change.time_us >= period.begin_us)
+            proof = tuple(map(incident.quotes.evidence, change.sources[:2]))
+            yield Clue(change.what, proof, instant(change.time_us), is_minor=not is_telling)
+
+
+def _is_of_other_failure(incident: Incident, words: str, period: TimeRange) -> bool:
+    """Say whether a change names a resource that failed at about the same time, under whose finding it stands."""
+    failed = failures_between(incident, period.begin_us - TROUBLE_ONSET, period.end_us + TROUBLE_ONSET)
+    voices = (voice_of_resource(incident, name) for name in {failure.resource for failure in failed})
+    return any(used_things(incident, voice).is_named_in(words) for voice in voices)
+
+
+def _can_concern(change: Change, trouble: Trouble) -> bool:
+    """Leave out other nodes and other resources, and edits by nobody known: those to its own files are differences."""
+    if change.kind in NODE_KINDS:
+        return change.node == trouble.node and (change.kind != FILE or change.user is not None)
+    is_request_to_run = change.name == "meta target-role"  # the occasion of an operation, which the story tells
+    return not is_request_to_run and (not change.resources or trouble.resource in change.resources)
+
+
+def _jobs(incident: Incident, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]) -> Iterator[Clue]:
+    managed = {unit_name(resource.agent) for resource in configured_resources(incident)}
+    for message in messages:
+        sentence = _sentence_of(message)
+        if sentence is None or (message.program == "systemd" and managed.intersection(UNIT.findall(message.text))):
+            continue
+        is_about_it = used.is_named_in(message.text)
+        if is_about_it or message.time_us >= period.begin_us or message.text.startswith("Stopping "):
+            is_minor = not is_about_it and baseline(incident).has_seen(message)
+            line = message.lines[0]._replace(text=message.lines[0].text[:MAX_QUOTE_LENGTH])
+            yield Clue(sentence, (line,), instant(message.time_us), is_minor=is_minor)
+
+
+def _sentence_of(message: LogMessage) -> Phrase | None:
+    text = message.text[:MAX_QUOTE_LENGTH]
+    if job := _CRON_JOB.match(text):
+        return Phrase("cron ran {command}", command=job["command"].strip())
+    if message.program == "sudo" and (shell := _SUDO_SHELL.match(text)):
+        return Phrase("{user} ran {command} as {account}", **shell.groupdict())
+    job = _UNIT_JOB.match(text) if message.program == "systemd" else None
+    if job is None or job["unit"].startswith(_OWN_UNITS):
+        return None
+    if job["verb"] == "Stopping":
+        return Phrase("{name} was stopped", name=job["unit"])
+    if job["verb"] == "Reloading":
+        return Phrase("{name} was reloaded", name=job["unit"])
+    return Phrase("{name} started", name=job["unit"])

@@ -1,0 +1,110 @@
+"""What other programs and the kernel logged shortly before a trouble, and do not usually log."""
+
+from collections import Counter
+from collections.abc import Iterable
+from itertools import islice
+
+from ha_report.cluster.cluster_data import Incident, Window, per_incident
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.operations.folded_failures import failures_at
+from ha_report.cluster.time_tolerances import TROUBLE_ONSET
+from ha_report.evidence.said import MAX_LINES_READ, end_of_moment, usual_shapes
+from ha_report.evidence.used_things import UsedThings
+from ha_report.evidence.voice import all_voices, is_outside_cluster, voice_of
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.reader.log_text import LineFilter, few_repeats
+from ha_report.logs.reader.merged_logs import log_reader
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.routine import baseline, is_login, reports_trouble
+from ha_report.troubles.model import TimeRange, Trouble
+
+_MAX_MESSAGES = 1000
+_MAX_OF_PROGRAM, _MAX_REPEATS = 200, 4
+_TAG = lazy_compile(r" ([A-Za-z(][^\s\[:]{0,60})(?:\[\d+\])?: ")
+
+
+def _fair_share() -> LineFilter:
+    """Return a filter that passes over the cluster's lines, repeats, and the surplus of a talkative program."""
+    counts: Counter[str | None] = Counter()
+    is_new = few_repeats(_MAX_REPEATS)
+
+    def is_wanted(line: str) -> bool:
+        if not (is_new(line) or "; COMMAND=" in line) or not is_outside_cluster(line):
+            return False
+        tag = _TAG.search(line)
+        program = tag[1] if tag else None
+        counts[program] += 1
+        return counts[program] <= _MAX_OF_PROGRAM
+
+    return is_wanted
+
+
+def messages_before(incident: Incident, trouble: Trouble, period: TimeRange) -> list[LogMessage]:
+    """Return what programs outside the cluster logged on a trouble's node in `period`, and when its first signs may show."""
+    window = Window(min(period.begin_us, period.end_us - TROUBLE_ONSET), end_of_moment(period.end_us))
+    nodes = [trouble.node] if trouble.node else []
+    latest = log_reader(incident).messages(
+        window, nodes, files=_distinct_logs(incident), wanted=_fair_share(), backwards=True, most_lines=MAX_LINES_READ
+    )
+    return [message for message in islice(latest, _MAX_MESSAGES) if not _is_of_cluster(message)][::-1]
+
+
+@per_incident
+def _distinct_logs(incident: Incident) -> set[str]:
+    """Return the logs without their copies, which would use up a program's share.  A copy has the same size and times."""
+    logs = log_reader(incident).logs
+    dated = (entry for entry in incident.inputs if entry.path in logs and entry.first_time_us is not None)
+    alike = grouped(
+        dated, lambda entry: (logs[entry.path].writers, entry.bytes, entry.first_time_us, entry.last_time_us)
+    )
+    return logs.keys() - {copy.path for entries in alike.values() for copy in entries[1:]}
+
+
+def _is_of_cluster(message: LogMessage) -> bool:
+    """Say whether the cluster or one of its shells wrote a message; what those did is among the changes."""
+    return message.is_from_cluster or str(message.program).startswith(("crmsh", "pcsd"))
+
+
+def unusual_among(
+    incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]
+) -> list[LogMessage]:
+    """Return the unusual messages, the last of each shape."""
+    latest = {message.shape: message for message in messages if message.text and not is_login(message)}
+    unusual = (
+        message
+        for message in latest.values()
+        if _may_matter(incident, trouble, period, used, message) and not baseline(incident).has_seen(message)
+    )
+    return sorted(unusual, key=lambda message: message.time_us)
+
+
+def _may_matter(incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings, message: LogMessage) -> bool:
+    """Within `period`, any message of an outsider may.  Before it, errors do, and what names a thing of the service."""
+    is_within, is_error = message.time_us >= period.begin_us, message.level in ("error", "crit")
+    voice = voice_of(incident, trouble)
+    if voice.wrote(message):
+        if is_within and voice.shares_tag(message):
+            return message.shape not in usual_shapes(incident, trouble, period)
+        return not is_within and trouble.operation == "monitor" and is_error
+    if resource := _resource_behind(incident, message):
+        return is_within and is_error and not _has_own_finding(incident, resource, message, period)
+    if _is_system_manager(message):
+        return is_within and reports_trouble(message)
+    if message.program == "kernel":
+        return is_within or reports_trouble(message)
+    return is_within or is_error or used.is_named_in(message.text)
+
+
+def _is_system_manager(message: LogMessage) -> bool:
+    return message.program in ("systemd", "(systemd)", "systemd-logind", "systemd-journald", "dbus-daemon")
+
+
+def _has_own_finding(incident: Incident, resource: str, message: LogMessage, period: TimeRange) -> bool:
+    """Say whether another resource failed at about the time of its message."""
+    near = Window(message.time_us - TROUBLE_ONSET, period.end_us + TROUBLE_ONSET)
+    return any(near.holds(failure.time_us) for failure in failures_at(incident, resource, message.node))
+
+
+def _resource_behind(incident: Incident, message: LogMessage) -> str | None:
+    """Return the resource whose agent, service or unit a message is of."""
+    return message.resource or next((voice.resource for voice in all_voices(incident) if voice.wrote(message)), None)

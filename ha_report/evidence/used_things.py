@@ -1,0 +1,72 @@
+"""The paths and names that a service uses, by its unit, parameters and configuration, or that it names in its messages."""
+
+import posixpath
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.config.service_names import matches_program_name
+from ha_report.cluster.nodes.node_paths import statuses_of
+from ha_report.cluster.nodes.service_config_differences import config_files
+from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.evidence.voice import Voice
+from ha_report.files.needed_paths import PATH_KINDS, with_parents
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.reader.merged_logs import nodes_of
+from ha_report.logs.reader.message import LogMessage
+
+_PATH = lazy_compile(r"(?<![\w/])/[\w./@+-]{0,300}\w")
+_PID = lazy_compile(r"\[(\d{3,8})\]: ")
+_WORD = lazy_compile(r"\w(?:[\w.@-]{0,100}\w)?")
+_NAMES_OF_ANYTHING = frozenset("root true false yes no on off 0 1 localhost 127.0.0.1".split())
+_KINDS_WITH_PATH = (*PATH_KINDS, "optional", "digest", "certificate", "key", "made", "makes")
+_KINDS_WITH_NAME = ("user", "group", "account", "host", "peer", "binds", "port", "unresolved")
+
+
+class UsedThings(NamedTuple):
+    """What a service has to do with."""
+
+    paths: frozenset[str]
+    names: frozenset[str]  # of its resource, unit, programs, processes, accounts, hosts and ports
+    said: frozenset[str]  # the words and paths in its messages
+
+    @property
+    def with_folders(self) -> set[str]:
+        """Its paths, and the directories above them."""
+        return {part for path in self.paths for part in with_parents(path)}
+
+    def is_named_in(self, text: str) -> bool:
+        """Say whether a text has one of its paths or names."""
+        return not (self.paths.isdisjoint(_PATH.findall(text)) and self.names.isdisjoint(_WORD.findall(text.lower())))
+
+
+def used_things(
+    incident: Incident, voice: Voice, messages: Iterable[str] = (), logged: Iterable[LogMessage] = ()
+) -> UsedThings:
+    """Return what a service uses on any node or names in `messages`, and the ids of its processes among `logged`."""
+    paths, names = _configured_things(incident, voice)
+    own_lines = (each.lines[0].text for each in logged if each.program != "systemd" and voice.wrote(each))
+    names |= {pid[1] for line in own_lines if (pid := _PID.search(line))}
+    text = "\n".join(messages)
+    said_paths = frozenset(map(posixpath.normpath, _PATH.findall(text)))
+    folders = (part for path in said_paths for part in with_parents(path))
+    return UsedThings(paths | said_paths, names, frozenset((*_WORD.findall(text), *folders)))
+
+
+@per_incident
+def _configured_things(incident: Incident, voice: Voice) -> tuple[frozenset[str], frozenset[str]]:
+    if not voice.resource:
+        return frozenset(), frozenset()
+    values = list((parameters_of(incident, voice.resource) or {}).values())
+    paths = set(_PATH.findall(" ".join(values)))
+    names = {voice.resource, *voice.names, *filter(None, [voice.unit]), *values}
+    for node in nodes_of(incident):
+        for need in needs_of(incident, node, voice.resource, *_KINDS_WITH_PATH):
+            paths.update(_PATH.findall(need.thing))
+        for need in needs_of(incident, node, voice.resource, *_KINDS_WITH_NAME):
+            names.update(_WORD.findall(need.word(0)))
+        for path in (*statuses_of(incident, node), *config_files(incident, node)):
+            if any(matches_program_name(part, voice.names) for part in path.split("/")[2:]):
+                paths.add(path)
+    return frozenset(paths), frozenset(name.lower() for name in names) - _NAMES_OF_ANYTHING

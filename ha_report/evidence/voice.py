@@ -1,0 +1,138 @@
+"""Recognises the messages of a resource: those of its agent, of its service, and of systemd about its unit."""
+
+import re
+from dataclasses import dataclass
+from functools import cached_property
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import agent_of, configured_resources
+from ha_report.cluster.config.service_names import matches_program_name, service_names
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.files.vendor_traces import is_vendor_trace
+from ha_report.logs.lines.service_logs import is_log_of
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
+from ha_report.logs.reader.merged_logs import log_reader, nodes_of
+from ha_report.logs.reader.message import CLUSTER_PROGRAMS, LogMessage
+from ha_report.troubles.model import Trouble, TroubleKind
+
+_TAG = lazy_compile(r"(?m)^\S.{12,100}? ([^\s\[]+)\[\d+\]: ")
+_CLUSTER_HEADER = lazy_compile(rf" {CLUSTER_PROGRAMS}(?: *\[\d|: | [a-z]+ +\[)")
+_HEADER_COLUMNS = 100
+UNIT = lazy_compile(r"(?<![\w@.:\\-])[\w@.:\\-]+\.(?:service|socket|mount)\b")
+_HELPERS = frozenset(("systemd", "sudo", "su", "runuser"))  # they write for any unit
+
+
+@dataclass(eq=False)
+class Voice:
+    """The names under which a resource logs."""
+
+    incident: Incident
+    resource: str
+    agent: str | None
+    names: frozenset[str]
+
+    @cached_property
+    def unit(self) -> str | None:
+        """Its unit of systemd."""
+        return unit_name(self.agent)
+
+    @cached_property
+    def _tags(self) -> set[str]:
+        return _tags_by_unit(self.incident).get(self.unit, set())
+
+    @cached_property
+    def _any_name(self) -> re.Pattern[str]:
+        names = filter(None, (self.resource, self.unit, *self.names, *self._tags))
+        return re.compile("|".join(re.escape(name.lower()) for name in names))
+
+    def may_have_written(self, line: str) -> bool:
+        """Say quickly whether a line is worth parsing."""
+        return self._any_name.search(line.lower()) is not None and is_outside_cluster(line)
+
+    def wrote(self, message: LogMessage) -> bool:
+        """Say whether a message is the resource's own."""
+        if message.resource:
+            return base_name(message.resource) == self.resource
+        if not message.program or message.is_from_cluster:
+            return False
+        if message.origin and UNIT.fullmatch(message.origin) and self.unit:
+            return message.origin == self.unit
+        if message.origin and is_vendor_trace(message.origin):
+            return self.has_log(message.origin)
+        if message.origin and self.has_log(message.origin):
+            return True
+        # systemd logs as "(name)" until it runs the program.
+        if (message.program == "systemd" or message.program[0] == "(") and (unit := UNIT.search(message.text)):
+            return self.is_own_unit(unit[0])
+        names = message.program.strip("()").lower(), message.program.rpartition("/")[2].lower()
+        return message.program in self._tags or any(matches_program_name(name, self.names) for name in names)
+
+    def shares_tag(self, message: LogMessage) -> bool:
+        """Say whether only its tag, such as "sh", makes a message the resource's, and other units use that tag too."""
+        others = (tags for unit, tags in _tags_by_unit(self.incident).items() if unit != self.unit)
+        return message.origin is None and any(message.program in tags for tags in others)
+
+    def has_log(self, path: str) -> bool:
+        """Say whether the service writes to a log."""
+        return _has_log(self.incident, self, path)
+
+    def is_own_unit(self, unit: str) -> bool:
+        """Say whether a unit is the resource's, or is named after its service."""
+        if self.unit:
+            return unit == self.unit or unit.startswith(self.unit.replace(".service", "@"))
+        return matches_program_name(unit.lower(), self.names)
+
+
+def is_outside_cluster(line: str) -> bool:
+    """Say quickly whether another program than Pacemaker or corosync wrote a line."""
+    return _CLUSTER_HEADER.search(line, 0, _HEADER_COLUMNS) is None
+
+
+def voice_of(incident: Incident, trouble: Trouble) -> Voice:
+    """Return the voice of what a trouble is about."""
+    return _voice(incident, trouble.resource, trouble.agent, trouble.speakers)
+
+
+def voice_of_resource(incident: Incident, resource: str) -> Voice:
+    """Return the voice of any resource."""
+    agent = agent_of(incident, resource)
+    return _voice(incident, resource, agent, service_names(incident, resource, agent))
+
+
+@per_incident
+def all_voices(incident: Incident) -> list[Voice]:
+    """Return the voices of the configured resources."""
+    return [voice_of_resource(incident, resource.id) for resource in configured_resources(incident) if resource.agent]
+
+
+@per_incident
+def _voice(incident: Incident, resource: str, agent: str | None, names: frozenset[str]) -> Voice:
+    return Voice(incident, resource, agent, names)
+
+
+@per_incident
+def _has_log(incident: Incident, voice: Voice, path: str) -> bool:
+    if not voice.resource or UNIT.fullmatch(path):
+        return False
+    for node in nodes_of(incident):
+        trouble = Trouble(TroubleKind.OPERATION, voice.resource, node, agent=voice.agent, speakers=voice.names)
+        named = {need.word(0) for need in needs_of(incident, node, voice.resource, "writes", "names")}
+        if path in named or is_log_of(incident, trouble, "/" + path.lstrip("/")):
+            return True
+    return False
+
+
+@per_incident
+def _tags_by_unit(incident: Incident) -> dict[str | None, set[str]]:
+    """Return the programs whose lines `systemctl status` shows for each unit."""
+    tags: dict[str | None, set[str]] = {}
+    excerpts = [log.open() for log in log_reader(incident).logs.values() if log.name.endswith(SERVICE_LOGS_FILE)]
+    for log in excerpts:
+        for numbers, origin in log.sections:
+            if origin and UNIT.fullmatch(origin):
+                programs = set(_TAG.findall("\n".join(log.file.lines(numbers))))
+                tags.setdefault(origin, set()).update(programs - _HELPERS)
+    return tags

@@ -1,0 +1,34 @@
+"""Joins the outages of resources that serve together: a service is interrupted while any part of it is down."""
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from ha_report.facts.model import Fact, order_of
+from ha_report.history.time_bounds import Bounds
+
+
+class Interruption(NamedTuple):
+    """Outages that overlap."""
+
+    outages: list[Fact]
+    combined: Fact  # a copy of the first, extended to span them all
+
+
+def interruptions(outages: Iterable[Fact]) -> list[Interruption]:
+    """Return the interruptions in order of time."""
+    runs: list[list[Fact]] = []
+    end_us = -1
+    for outage in sorted(outages, key=order_of):
+        if order_of(outage) > end_us:
+            runs.append([])
+        runs[-1].append(outage)
+        end_us = max(end_us, outage.span[1])
+    return [Interruption(run, _spanning_outage(run)) for run in runs]
+
+
+def _spanning_outage(outages: Sequence[Fact]) -> Fact:
+    if len(outages) == 1:
+        return outages[0]
+    first, last = outages[0], max(outages, key=lambda outage: (outage.span[1], outage.lasts))
+    earliest_us = min(outage.span[0] for outage in outages) or None
+    return first._replace(begin=Bounds(earliest_us, first.begin.latest_us), end=last.end)

@@ -1,0 +1,34 @@
+"""Looks up the facts that are still true at the end of the files."""
+
+from collections.abc import Collection, Iterable
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.facts.all_facts import facts_of, facts_of_resource
+from ha_report.facts.model import Fact, FactKind
+
+
+def facts_at_end(incident: Incident, *kinds: FactKind) -> list[Fact]:
+    """Return the facts of `kinds` that are still true at the end."""
+    return [fact for fact in facts_of(incident, *kinds) if fact.lasts]
+
+
+def facts_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
+    """Return the facts of `kinds` about the named resources, or about their members if they are groups or clones."""
+    members = (member for name in names for member in primitives_in(incident, name))
+    return [fact for member in members for fact in facts_of_resource(incident, member, *kinds)]
+
+
+def ongoing_facts_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
+    """Return the facts of `kinds` about the named resources that are still true at the end."""
+    return [fact for fact in facts_of_services(incident, names, *kinds) if fact.lasts]
+
+
+def ongoing_facts_of_nodes(incident: Incident, nodes: Collection[str], *kinds: FactKind) -> list[Fact]:
+    """Return the facts of `kinds` about `nodes` that are still true at the end."""
+    return [fact for fact in facts_at_end(incident, *kinds) if fact.node in nodes]
+
+
+def ids_of(facts: Iterable[Fact]) -> tuple[str, ...]:
+    """Return the ids of facts, each once."""
+    return tuple(dict.fromkeys(fact.id for fact in facts))

@@ -1,0 +1,150 @@
+"""Facts on cluster daemons that ended unexpectedly: they died, or were notified that their own node had been fenced."""
+
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import distinct_events, events_of, has_time, logged_by, time_or_end
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.boots import Boot, next_boot
+from ha_report.cluster.nodes.daemon_deaths import COROSYNC, corosync_stops_under_pacemaker, daemon_deaths
+from ha_report.cluster.nodes.fencing import Fencing, fencings_while_away
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_tolerances import CONSEQUENCE_REPORTED, MAX_FENCING_RETRY_GAP, POWER_CYCLE, ROUNDING
+from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, with_ids_by_key
+from ha_report.facts.of_fencing import result_facts
+from ha_report.history.time_bounds import Bounds, at
+
+_FENCING_ACTIVITY = (
+    "fence-eligible",
+    "fencing-requested",
+    "fencing-delegated",
+    "fencing-delayed",
+    "fencing-device-result",
+)
+
+
+class FencingNotice(NamedTuple):
+    """A running node was notified that it had been fenced."""
+
+    line: Event
+    fencing: Fencing | None
+    boot: Boot | None  # between the fencing and the notice
+    activity: Event | None  # the node took part in its own fencing, and its cluster has not restarted since
+
+
+def dead_daemons(incident: Incident) -> list[Fact]:
+    """Return when daemons died, and when corosync was stopped while Pacemaker was running."""
+    return list(death_facts(incident).values())
+
+
+@per_incident
+def death_facts(incident: Incident) -> dict[Event, Fact]:
+    """Return the fact for each event of `daemon_deaths` and `corosync_stops_under_pacemaker`."""
+    died = {
+        event: _death_fact(event)._replace(occurrences=_death_count(incident, event))
+        for event in daemon_deaths(incident)
+    }
+    stopped = {
+        event: _death_fact(event)._replace(how="stopped", detail=COROSYNC, reason=None)
+        for event in corosync_stops_under_pacemaker(incident)
+    }
+    return with_ids_by_key(died | stopped)
+
+
+def _death_count(incident: Incident, death: Event) -> int:
+    """Return how many deaths an event stands for: a daemon that fails at once is restarted many times a second."""
+    if death.kind != "daemon-respawned":
+        return 1
+    time_us = time_or_end(death)
+    restarts = logged_by(incident, death.writer, time_us, time_us + ROUNDING, death.kind)
+    return sum((restart.file, restart.value) == (death.file, death.value) for restart in restarts) or 1
+
+
+def _death_fact(event: Event) -> Fact:
+    signal = event.reason if event.reason_text.isdigit() else None
+    time_us = event.time_us
+    # Only its clients report the end of corosync.
+    time = Bounds(time_us - ROUNDING, time_us) if time_us and event.value == COROSYNC else at(time_us)
+    return Fact(
+        FactKind.DAEMON_DIED,
+        time,
+        time,
+        node=event.writer,
+        how="signal" if signal else None,
+        detail=event.value and event.value.rpartition("/")[2],
+        reason=signal,
+        sources=distinct_sources(event),
+    )
+
+
+def corosync_stop_before(incident: Incident, failure: Failure) -> Fact | None:
+    """Return the stop of corosync under Pacemaker shortly before a failure, unless the node booted in between."""
+    failed_us = failure.time_us
+    if failed_us is None:
+        return None
+    for fact in reversed(death_facts(incident).values()):
+        if (
+            fact.how == "stopped"
+            and fact.node == failure.node
+            and 0 <= failed_us - order_of(fact) <= CONSEQUENCE_REPORTED
+        ):
+            boot = next_boot(incident, fact.node, order_of(fact)) if fact.node else None
+            return None if boot and boot.time_us < failed_us else fact
+    return None
+
+
+def fencing_notifications(incident: Incident) -> list[Fact]:
+    """Return when running nodes were notified of their own fencing."""
+    return list(notice_facts(incident).values())
+
+
+@per_incident
+def notice_facts(incident: Incident) -> dict[FencingNotice, Fact]:
+    """Return the fact for each such notice."""
+    notices = (_build_notice(incident, line) for line in distinct_events(events_of(incident, "fencing-of-itself")))
+    return with_ids_by_key({notice: _notice_fact(incident, notice) for notice in notices})
+
+
+def _build_notice(incident: Incident, line: Event) -> FencingNotice:
+    if not has_time(line):
+        return FencingNotice(line, fencing=None, boot=None, activity=None)
+    time_us = line.time_us
+    recent = fencings_while_away(incident, time_us - MAX_FENCING_RETRY_GAP, time_us)
+    node_fencings = (fencing for fencing in recent if fencing.node == line.writer)
+    fencing = min(node_fencings, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
+    boot = _boot_after(incident, fencing) if fencing else None
+    if boot and boot.time_us < time_us:
+        return FencingNotice(line, fencing, boot, None)
+    return FencingNotice(line, fencing, None, _last_fencing_activity(incident, line))
+
+
+def _boot_after(incident: Incident, fencing: Fencing) -> Boot | None:
+    """Return the boot that a fencing caused.  It can be earlier than the fencing's result."""
+    since_us = fencing.request.time_us if fencing.request else fencing.begin_us - POWER_CYCLE
+    return next_boot(incident, fencing.node, since_us)
+
+
+def _last_fencing_activity(incident: Incident, notice: TimedEvent) -> Event | None:
+    earlier = logged_by(incident, notice.writer, 0, notice.time_us, "stack-started", *_FENCING_ACTIVITY)
+    last = next(
+        (event for event in reversed(earlier) if event.kind == "stack-started" or event.node == notice.writer), None
+    )
+    return last if notice.writer and last and last.kind in _FENCING_ACTIVITY else None
+
+
+def _notice_fact(incident: Incident, notice: FencingNotice) -> Fact:
+    line, how = notice.line, None
+    if notice.boot:
+        how = "after boot"
+    elif notice.activity:
+        how = "kept running"
+    return Fact(
+        FactKind.FENCING_NOTIFIED,
+        at(line.time_us),
+        at(line.time_us),
+        node=line.writer,
+        how=how,
+        follows=result_facts(incident)[notice.fencing][-1].id if notice.fencing else None,
+        sources=distinct_sources(line),
+    )

@@ -1,0 +1,359 @@
+"""Facts on failed operations: the failures, the bans that they cause, and the clean-ups that lift them."""
+
+from bisect import bisect_left
+from collections.abc import Iterator
+
+from ha_report.cluster.changes.earlier_settings import meta_at, resource_at, was_fencing_off
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import migration_threshold_of, primitives_in
+from ha_report.cluster.event_lookups import END_OF_TIME, between, distinct_events, events_of
+from ha_report.cluster.grouping import grouped, in_runs
+from ha_report.cluster.model.core import Event, FailCount, OcfRc, Source, base_name
+from ha_report.cluster.operations.folded_failures import failures, failures_at, sources_of
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_order import follows_within
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
+from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
+from ha_report.history.absences import Onset, absences_of
+from ha_report.history.final_status import last_status
+from ha_report.history.mode_switches import (
+    SwitchedOnPeriod,
+    SwitchObservation,
+    changes_of_setting,
+    switch_in_status,
+    switched_on_periods,
+)
+from ha_report.history.model import ANY_NODE
+from ha_report.history.periods import history_of
+from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
+from ha_report.times import microseconds
+
+_ResourceAndNode = tuple[str, str]
+INFINITY = 1_000_000
+_CLONE_PREFIXES = ("cl-", "cl_", "ms-", "ms_")
+_CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")
+_ONSETS_KEEPING_HISTORY = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may come back without a restart
+
+
+@per_incident
+def failed_facts(incident: Incident) -> dict[Failure, Fact]:
+    """Return the fact of each failure."""
+    ordered = sorted(failures(incident), key=lambda failure: failure.time_us or END_OF_TIME)
+    return dict(zip(ordered, sorted_with_ids(map(_failure_fact, ordered)), strict=True))
+
+
+def all_failure_facts(incident: Incident) -> list[Fact]:
+    """Return the failed operations; identical failures in a row are one fact."""
+    return list(failed_facts(incident).values())
+
+
+def _how_it_failed(failure: Failure) -> str:
+    if not failure.has_result:
+        return "reported"
+    if failure.timed_out:
+        return "timed out"
+    return "not running" if failure.rc == OcfRc.NOT_RUNNING else "error"
+
+
+def _failure_fact(failure: Failure) -> Fact:
+    last = failure.operations[-1]
+    last_us = microseconds(last.time) if last.time else failure.time_us
+    operation = failure.operation if failure.knows_operation else None
+    if failure.is_probe:
+        operation = "probe"
+    return Fact(
+        FactKind.FAILED,
+        at(failure.time_us),
+        at(last_us),
+        resource=failure.resource,
+        node=failure.node,
+        how=_how_it_failed(failure),
+        detail=operation,
+        reason=failure.reason or None,
+        occurrences=failure.count,
+        sources=tuple(sources_of(failure)[:1]),
+    )
+
+
+def last_failure(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Fact | None:
+    """Return the failure of a resource on a node that happened last up to a time."""
+    runs = _failure_times(incident, resource, node)
+    index = len(runs)
+    if time_us is not None:
+        index = bisect_left(runs, time_us + CLOCK_SKEW, key=lambda run: run[0])
+    return failed_facts(incident)[runs[index - 1][1]] if index else None
+
+
+@per_incident
+def _failure_times(incident: Incident, resource: str, node: str | None) -> list[tuple[int, Failure]]:
+    """Return each time at which a resource failed on a node; a failure without a time counts as the oldest."""
+    runs = (
+        (microseconds(run.time) if run.time else 0, failure)
+        for failure in failures_at(incident, resource, node)
+        for run in failure.operations
+    )
+    return sorted(runs, key=lambda run: run[0])
+
+
+def clean_ups(incident: Incident) -> list[Fact]:
+    """Return when the records of a resource on a node were erased on request."""
+    events = (event for event in distinct_events(events_of(incident, "resource-cleaned")) if _is_about_resource(event))
+    facts = []
+    for (resource, node), clean_up_events in grouped(events, _cleaned_resource_and_node).items():
+        for first, *_ in in_runs(clean_up_events, lambda run, event: follows_within(run[0], event, ONE_MOMENT)):
+            failure = last_failure(incident, resource, node, first.time_us and first.time_us - CLOCK_SKEW)
+            time = at(first.time_us)
+            facts.append(
+                Fact(
+                    FactKind.CLEANED_UP,
+                    time,
+                    time,
+                    resource,
+                    node or None,
+                    follows=failure and failure.id,
+                    sources=distinct_sources(first),
+                )
+            )
+    return sorted_with_ids(facts)
+
+
+def _is_about_resource(event: Event) -> bool:
+    return event.resource is not None and "#" not in event.resource  # "#" is part of a tab in old syslogs
+
+
+def _cleaned_resource_and_node(event: Event) -> _ResourceAndNode:
+    return event.base_resource, event.writer or event.node or ""
+
+
+def failures_with_on_fail(incident: Incident, on_fail: str) -> Iterator[tuple[Fact, Bounds | None]]:
+    """Yield the failures of operations with this on-fail, each with the time at which its record was erased."""
+    for failure, fact in failed_facts(incident).items():
+        if failure.node and failure.has_result and _on_fail(incident, failure) == on_fail:
+            cleaned_us = None
+            for run in failure.operations:
+                time_us = microseconds(run.time) if run.time else None
+                if cleaned_us is None or is_same_or_later(time_us, cleaned_us):
+                    end = _end_of_record(incident, failure, failure.node, time_us)
+                    cleaned_us = (end and end.latest_us) or END_OF_TIME
+                    yield fact._replace(begin=at(time_us)), end
+
+
+def _on_fail(incident: Incident, failure: Failure) -> str | None:
+    """Return the on-fail of a failed operation.  Without fencing, the default for a stop is "block"."""
+    resource, interval_ms = resource_at(incident, failure.resource, failure.time_us), failure.first.interval_ms
+    if failure.is_probe:
+        return None
+    operations = []
+    if resource:
+        operations = [operation for operation in resource.operations if operation.name == failure.operation]
+    settings = {operation.on_fail for operation in operations if interval_ms in (None, operation.interval_ms or 0)}
+    if failure.operation == "stop" and settings <= {None} and was_fencing_off(incident, failure.time_us):
+        return "block"
+    return settings.pop() if len(settings) == 1 else None
+
+
+def _end_of_record(incident: Incident, failure: Failure, node: str, time_us: int | None) -> Bounds | None:
+    """Return when the cluster erased its record of a failure; None if it has not."""
+    ends = _erasures(incident, failure.resource, node)
+    index = bisect_left(ends, time_us or END_OF_TIME, key=lambda observation: observation.time.latest_us or END_OF_TIME)
+    if index < len(ends):
+        return within(last_of(ends[index].time.earliest_us, time_us), ends[index].time.latest_us)
+    if not is_cleaned_up(incident, failure):
+        return None
+    return within(time_us, incident.window_us[1])
+
+
+@per_incident
+def _erasures(incident: Incident, resource: str, node: str) -> list[SwitchObservation]:
+    """Return in order what erased the failures of a resource on a node: a clean-up, their expiry, or the node's restart."""
+    erasures = [
+        SwitchObservation(is_on=False, time=at(event.time_us), source=Source(event.file, event.line))
+        for event in _fail_count_events(incident).get((resource, node), ())
+        if event.kind == "resource-cleaned" or (event.kind == "fail-count" and event.value in _CLEARED_COUNT_VALUES)
+    ]
+    for absence in absences_of(incident, node):
+        if absence.onset not in _ONSETS_KEEPING_HISTORY or absence.fenced or absence.boots:
+            latest_us = (
+                first_of(absence.fenced and absence.fenced.end_us, absence.end and absence.end.latest_us)
+                or absence.noticed_us
+            )
+            erasures.append(
+                SwitchObservation(
+                    is_on=False, time=within(absence.begin.earliest_us, latest_us), source=absence.periods[0].source
+                )
+            )
+    return sorted(erasures, key=lambda observation: observation.time.latest_us or END_OF_TIME)
+
+
+@per_incident
+def _fail_count_events(incident: Incident) -> dict[_ResourceAndNode, list[Event]]:
+    """Return fail counts, bans and clean-ups by resource and node; a clone's lines go to its failed members."""
+    kinds = ("fail-count", "resource-cleaned", "banned-by-failures", "restart-prevented")
+    by_key: dict[_ResourceAndNode, list[Event]] = {}
+    for event in filter(_is_about_resource, events_of(incident, *kinds)):
+        name, node = event.base_resource, event.node
+        if event.kind == "resource-cleaned":
+            name, node = _cleaned_resource_and_node(event)
+        members = primitives_in(incident, name)
+        if members == [name] and event.kind == "banned-by-failures" and not failures_at(incident, name, node):
+            members = _failed_primitive_of_clone(incident, name, node) or members
+        if len(members) > 1:
+            members = [primitive for primitive in members if failures_at(incident, primitive, node)]
+        if node is None or event.value == "anywhere":
+            node = ANY_NODE
+        for member in members:
+            by_key.setdefault((member, node), []).append(event)
+    return by_key
+
+
+@per_incident
+def _failed_primitive_of_clone(incident: Incident, clone: str, node: str | None) -> list[str]:
+    """Return the failed primitive of a clone whose configuration is unknown.
+
+    pcs and crm name a clone after its primitive.
+    """
+    failed = {failure.resource for failure in failures(incident) if failure.node == node}
+    names = [clone.removesuffix("-clone"), clone.removesuffix("-master")]
+    if clone.startswith(_CLONE_PREFIXES):
+        names.append(clone[3:])
+    return [name for name in names if name in failed][:1]
+
+
+def bans_by_failures(incident: Incident) -> Iterator[Fact]:
+    """Yield when failures kept a resource off a node, or off all nodes."""
+    counts = grouped(incident.fail_counts, lambda count: (base_name(count.resource), count.node))
+    for resource, node in dict.fromkeys([*_fail_count_events(incident), *counts]):
+        for ban in _ban_periods(incident, resource, node, counts.get((resource, node), [])):
+            failed_node = node or _node_with_fatal_error(incident, resource)
+            failure = last_failure(incident, resource, failed_node, ban.begin.latest_us)
+            begin = ban.begin
+            if begin.earliest_us is None and failure and failure.occurrences == 1:
+                begin = within(failure.time_us, begin.latest_us)
+            yield Fact(
+                FactKind.BANNED,
+                begin,
+                ban.end,
+                resource,
+                node or None,
+                how=ban.how,
+                follows=failure and failure.id,
+                sources=distinct_sources(_scheduler_ban_event(incident, (resource, node), ban), *ban.sources),
+            )
+
+
+def _scheduler_ban_event(incident: Incident, key: _ResourceAndNode, ban: SwitchedOnPeriod) -> Event | None:
+    """Return the scheduler's line about a ban that has just begun: it says more than the fail count."""
+    time_us = ban.begin.latest_us
+    if time_us is None:
+        return None
+    near = between(_fail_count_events(incident).get(key, []), time_us - ROUNDING, time_us + ONE_MOMENT)
+    return next((event for event in near if event.kind == "banned-by-failures"), None)
+
+
+def _node_with_fatal_error(incident: Incident, resource: str) -> str | None:
+    fatal = (
+        failure for failure in failures(incident) if failure.resource == resource and failure.rc == OcfRc.NOT_CONFIGURED
+    )
+    return next((failure.node for failure in fatal), None)
+
+
+def _ban_periods(incident: Incident, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:
+    events = _fail_count_events(incident).get((resource, node), [])
+    threshold = _migration_threshold(incident, resource, counts)
+    observations = list(_bans_from_fail_counts(incident, resource, events, threshold))
+    if not observations or threshold is None:  # fail counts are preferred: the scheduler can repeat a stale ban
+        observations += _bans_from_scheduler(events)
+    error = "hard error" if node else "fatal error"
+    observations += (_ban_observation(event, error) for event in events if event.kind == "restart-prevented")
+    status, failed_on = last_status(incident), node or _node_with_fatal_error(incident, resource) or ""
+    if status and any(_reaches_threshold(count, threshold) for count in counts):
+        observations.append(
+            switch_in_status(status.time_us and status.order_us, status.source, is_on=True, how="failures")
+        )
+    if not any(observation.is_on for observation in observations):
+        return []
+    observations += _erasures(incident, resource, failed_on)
+    observations += _start_observations(incident, resource, node)
+    node_failures = failures_at(incident, resource, failed_on)
+    if node_failures and all(is_cleaned_up(incident, failure) for failure in node_failures):
+        observations.append(switch_in_status(incident.window_us[1], None, is_on=False))
+    return [run[0]._replace(end=run[-1].end) for run in in_runs(switched_on_periods(observations), _is_renewed_at_once)]
+
+
+def _is_renewed_at_once(run: list[SwitchedOnPeriod], ban: SwitchedOnPeriod) -> bool:
+    """Say whether a ban was back before the scheduler could act on its end."""
+    end_us = run[-1].end and run[-1].end.earliest_us
+    if end_us is None or ban.begin.latest_us is None:
+        return False
+    return ban.how == run[-1].how and ban.begin.latest_us - end_us < ROUNDING // 2
+
+
+def _ban_observation(event: Event, how: str) -> SwitchObservation:
+    return SwitchObservation(is_on=True, time=at(event.time_us), source=Source(event.file, event.line), how=how)
+
+
+def _bans_from_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
+    """Yield the bans that the scheduler names; each has held since the last failure, unless that was just erased."""
+    last_count: Event | None = None
+    for event in events:
+        if event.kind == "fail-count":
+            last_count = event
+        elif event.kind == "banned-by-failures" and last_count and last_count.value not in _CLEARED_COUNT_VALUES:
+            yield _ban_observation(event, "failures")._replace(time=within(last_count.time_us, event.time_us))
+        elif event.kind == "banned-by-failures" and not (last_count and follows_within(last_count, event, ROUNDING)):
+            yield _ban_observation(event, "failures")
+
+
+def _migration_threshold(incident: Incident, resource: str, counts: list[FailCount]) -> int | None:
+    """Return the migration-threshold, where 0 means none; None if neither a configuration nor a status shows it."""
+    in_status = next((count.threshold for count in counts if count.threshold), None)
+    text = in_status or migration_threshold_of(incident, resource)
+    return None if text is None else _parse_count(text)
+
+
+def _parse_count(text: str) -> int:
+    if "INFINITY" in text.upper():
+        return INFINITY
+    return min(int(text[:9]), INFINITY) if text.isdecimal() else 0
+
+
+def _reaches_threshold(count: FailCount, threshold: int | None) -> bool:
+    return threshold != 0 and _parse_count(count.value) >= (threshold or INFINITY)
+
+
+def _threshold_at(incident: Incident, resource: str, time_us: int | None, latest: int | None) -> int | None:
+    """Return the migration-threshold at a time; None if it was set later, and its earlier value is not known."""
+    if not changes_of_setting(incident, "meta migration-threshold", "rsc_defaults migration-threshold"):
+        return latest
+    then = meta_at(incident, resource, "migration-threshold", time_us)
+    if then == meta_at(incident, resource, "migration-threshold", None):
+        return latest
+    return None if then is None else _parse_count(then)
+
+
+def _bans_from_fail_counts(
+    incident: Incident, resource: str, events: list[Event], latest: int | None
+) -> Iterator[SwitchObservation]:
+    """Yield when the fail counts of all operations together reached the threshold."""
+    counts: dict[tuple[str | None, int | None], int] = {}
+    for event in events:
+        if event.kind == "fail-count" and event.value != "value++":
+            counts[event.operation, event.interval_ms] = _parse_count(event.value_text)
+            threshold = _threshold_at(incident, resource, event.time_us, latest)
+            if threshold != 0 and _parse_count(event.value_text) and sum(counts.values()) >= (threshold or INFINITY):
+                yield _ban_observation(event, "failures")
+        elif event.kind == "resource-cleaned":
+            counts.clear()
+
+
+def _start_observations(incident: Incident, resource: str, node: str) -> Iterator[SwitchObservation]:
+    """Yield a "not banned" observation for each successful start."""
+    by_node = history_of(incident).periods.get(resource, {})
+    if node:
+        by_node = {node: by_node.get(node, ())}
+    for periods in by_node.values():
+        starts = (period for period in periods if period.operation == "start" and period.role)
+        yield from (
+            switch_in_status(period.begin_us, period.source, is_on=False) for period in starts if period.begin_us
+        )

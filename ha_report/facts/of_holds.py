@@ -1,0 +1,193 @@
+"""Facts on what kept a resource off a node, or kept the cluster from acting on it."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.changes.model import ADDED, CONSTRAINT, DELETED
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.constraint_graph import MINUS_INFINITY, constraints, is_for_promoted_role
+from ha_report.cluster.config.lookups import FALSE, configurations, primitives_in
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, events_of
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.time_order import untimed_first
+from ha_report.cluster.time_tolerances import CHANGE_TO_DECISION
+from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
+from ha_report.facts.of_failures import bans_by_failures, failures_with_on_fail
+from ha_report.facts.of_outages import outages
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.disabled_periods import REMOVED
+from ha_report.history.final_status import last_status
+from ha_report.history.mode_switches import (
+    SwitchObservation,
+    changes_of_setting,
+    cluster_maintenance,
+    configuration_changes,
+    switch_in_change,
+    switch_in_status,
+    switched_on_periods,
+    switches_in_changes,
+)
+from ha_report.history.model import Span
+from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import Bounds, at, within
+
+_BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
+
+
+def bans(incident: Incident) -> list[Fact]:
+    """Return when failures or a location constraint kept a resource off a node."""
+    return sorted_with_ids([*bans_by_failures(incident), *_bans_by_constraints(incident)])
+
+
+def _bans_by_constraints(incident: Incident) -> Iterator[Fact]:
+    by_key: dict[tuple[str | None, str, str], list[SwitchObservation]] = {}
+    for change in configuration_changes(incident)[0]:
+        is_constraint_change = change.kind == CONSTRAINT and change.effect in (ADDED, DELETED)
+        text = change.after or change.before
+        if is_constraint_change and text and (ban := _BAN.fullmatch(text)):
+            key: tuple[str | None, str, str] = change.subject, ban["resource"], ban["node"]
+            by_key.setdefault(key, []).append(switch_in_change(change, is_on=change.effect == ADDED))
+    current_bans: dict[tuple[str | None, str, str], Source] = {
+        (row.id, name, row.node): row.source
+        for row in constraints(incident, "location")
+        if row.node and row.score in MINUS_INFINITY and not is_for_promoted_role(row)
+        for name in row.resources
+    }
+    has_constraints = any(
+        configuration.source_format == "cib" or configuration.constraints for configuration in configurations(incident)
+    )
+    for key in dict.fromkeys([*by_key, *current_bans]):
+        observations = by_key.get(key, [])
+        if has_constraints and not (observations and observations[-1].is_on == (key in current_bans)):
+            observations.append(
+                switch_in_status(incident.window_us[1], current_bans.get(key), is_on=key in current_bans)
+            )
+        for period in switched_on_periods(observations):
+            yield Fact(
+                FactKind.BANNED,
+                period.begin,
+                period.end,
+                key[1],
+                key[2],
+                how="constraint",
+                detail=key[0],
+                sources=period.sources,
+            )
+
+
+def hold_facts(incident: Incident) -> list[Fact]:
+    """Return when a resource was disabled, deleted or unmanaged, held by its on-fail, or not started for lack of quorum."""
+    return sorted_with_ids(
+        [
+            *_disabled_or_removed_holds(incident),
+            *_unmanaged_holds(incident),
+            *_on_fail_holds(incident),
+            *_no_quorum_holds(incident),
+        ]
+    )
+
+
+def _disabled_or_removed_holds(incident: Incident) -> Iterator[Fact]:
+    status_files = {snapshot.file for snapshot in incident.snapshots}
+    for name, spans in history_of(incident).disabled_spans.items():
+        for span in (candidate for candidate in spans if _is_real_hold(candidate, status_files)):
+            begin_us, end_us = (time_us if time_us < END_OF_TIME - 1 else None for time_us in span[:2])
+            begin = at(begin_us) if span.is_exact else Bounds(None, begin_us)
+            if (
+                begin.earliest_us and span.source and span.source.file in status_files
+            ):  # the scheduler ran after the change
+                begin = Bounds(begin.earliest_us - CHANGE_TO_DECISION, begin_us)
+            end = None if span.lasts else at(end_us)
+            yield Fact(FactKind.HELD, begin, end, name, how=span.what, sources=distinct_sources(span.source))
+
+
+def _is_real_hold(span: Span, status_files: set[str]) -> bool:
+    """Say whether a resource was really disabled or deleted, and not just temporarily missing from a status."""
+    return span.lasts or span.what != REMOVED or span.source is None or span.source.file not in status_files
+
+
+def _unmanaged_holds(incident: Incident) -> Iterator[Fact]:
+    by_key: dict[str, list[SwitchObservation]] = {}
+    for subject, changes in changes_of_setting(incident, "meta is-managed").items():
+        for name in primitives_in(incident, subject):
+            by_key.setdefault(name, []).extend(switches_in_changes(changes, FALSE))
+    status = last_status(incident)
+    is_cluster_in_maintenance = any(period.end is None for period in cluster_maintenance(incident))
+    maintenance_nodes = {node.name for node in incident.nodes if node.is_in_maintenance}
+    if status and (not is_cluster_in_maintenance):
+        for row in status.snapshot.resources:
+            if row.managed is False and not (row.failed or row.blocked or row.node in maintenance_nodes):
+                by_key.setdefault(base_name(row.id), []).append(
+                    switch_in_status(status.time_us, status.source, is_on=True)
+                )
+    for name, observations in by_key.items():
+        yield from (
+            Fact(FactKind.HELD, period.begin, period.end, name, how="unmanaged", sources=period.sources)
+            for period in switched_on_periods(observations)
+        )
+
+
+def _on_fail_holds(incident: Incident) -> Iterator[Fact]:
+    ongoing = set()
+    for on_fail, how in (("block", "blocked"), ("stop", "stopped by on-fail")):
+        for failed, end in failures_with_on_fail(incident, on_fail):
+            if end is None:
+                ongoing.add((failed.resource, failed.node))
+            yield Fact(
+                FactKind.HELD,
+                failed.begin,
+                end,
+                failed.resource,
+                failed.node,
+                how=how,
+                follows=failed.id,
+                sources=failed.sources,
+            )
+    status = last_status(incident)
+    if not status:
+        return
+    for row in incident.resources:
+        if status and row.blocked and row.failed and (base_name(row.id), row.node) not in ongoing:
+            yield Fact(
+                FactKind.HELD,
+                Bounds(None, status.time_us),
+                None,
+                base_name(row.id),
+                row.node,
+                how="blocked",
+                sources=(status.source,),
+            )
+
+
+def _no_quorum_holds(incident: Incident) -> Iterator[Fact]:
+    """Yield the starts that were blocked for lack of quorum while the resource ran in no partition."""
+    plans = events_of(incident, "action-planned")
+    blocked = (
+        plan
+        for plan in plans
+        if plan.operation == "Start" and "quorum" in plan.reason_text and "(blocked)" in plan.reason_text
+    )
+    by_resource = grouped(blocked, lambda plan: plan.base_resource)
+    if not by_resource:
+        return
+    down = grouped(outages(incident, FactKind.DOWN), lambda fact: fact.resource)
+    for name, blocked_starts in by_resource.items():
+        times = TimeIndex(blocked_starts, lambda plan: (untimed_first(plan), untimed_first(plan)))
+        for outage in down.get(name, ()):
+            if starts_in_outage := times.overlapping(untimed_first(outage), outage.span[1]):
+                last_us = starts_in_outage[-1].time_us
+                end = within(last_us, outage.end.latest_us) if outage.end else _end_of_no_quorum_hold(incident, last_us)
+                yield Fact(
+                    FactKind.HELD,
+                    at(starts_in_outage[0].time_us),
+                    end,
+                    name,
+                    how="no quorum",
+                    follows=outage.id,
+                    sources=distinct_sources(starts_in_outage[0]),
+                )
+
+
+def _end_of_no_quorum_hold(incident: Incident, last_us: int | None) -> Bounds | None:
+    """Return an unknown end after `last_us`; None if the cluster still has no quorum."""
+    return None if incident.cluster.quorum is False else Bounds(last_us, None)

@@ -1,0 +1,114 @@
+"""Facts on resources that moved, were restarted, or ran on two nodes at once."""
+
+from collections.abc import Iterator
+from itertools import pairwise
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.grouping import grouped
+from ha_report.facts.model import Fact, FactKind, sorted_with_ids
+from ha_report.facts.of_outages import outages, run_end_us
+from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of
+from ha_report.history.model import PeriodCause
+from ha_report.history.time_bounds import Bounds, first_bounds, is_later, is_same_or_later
+from ha_report.history.unobserved_runs import may_have_run_until
+from ha_report.times import SECOND
+
+
+def moves(incident: Incident, kind: FactKind) -> list[Fact]:
+    """Return when a resource went from one node to another, or with RESTARTED when it started again on its node."""
+    return sorted_with_ids(fact for fact in _moves_and_restarts(incident) if fact.kind is kind)
+
+
+@per_incident
+def _moves_and_restarts(incident: Incident) -> list[Fact]:
+    gaps = {
+        (fact.resource, fact.end): fact for kind in (FactKind.UNSEEN, FactKind.DOWN) for fact in outages(incident, kind)
+    }
+    facts: list[Fact] = []
+    for name, runs in runs_of(incident, FactKind.RAN).items():
+        is_clone = name in multi_node_resources(incident)
+        sequences = [runs]
+        if is_clone:
+            sequences = list(grouped(runs, lambda run: run.first.node).values())
+        for sequence in sequences:
+            for before, after in pairwise(sequence):
+                if not is_same_or_later(after.first.begin_us, run_end_us(before)):
+                    continue
+                gap = gaps.get((name, after.fact.begin))
+                if fact := _move_or_restart_fact(incident, before, after, gap, is_clone=is_clone):
+                    facts.append(fact)
+    return facts
+
+
+def _move_or_restart_fact(
+    incident: Incident, before: BoundedRun, after: BoundedRun, gap: Fact | None, *, is_clone: bool
+) -> Fact | None:
+    """Return the move or restart between two runs; none if the resource was disabled, or ran where no log shows it."""
+    source, target = before.fact.node, after.fact.node
+    fact = Fact(
+        FactKind.MOVED,
+        before.fact.end or Bounds(),
+        after.fact.begin,
+        after.fact.resource,
+        target,
+        sources=after.fact.sources[:1],
+    )
+    if (
+        source is None
+        or target is None
+        or (gap and gap.node is None and gap.how != PeriodCause.FAILURE.value)
+        or (gap and gap.how == "disabled")
+    ):
+        return None
+    fact = fact._replace(follows=gap and gap.id)
+    gap_span = run_end_us(before), after.fact.begin.earliest_us or 0
+    is_fully_logged = after.fact.how == "started" and (
+        is_clone or not may_have_run_until(incident, after.first.resource, *gap_span)
+    )
+    is_fully_logged = is_fully_logged and not killed_starts(incident, after.first.resource).touches(*gap_span)
+    if source != target:
+        return fact._replace(others=(source,), how="started" if is_fully_logged else "found")
+    has_failed = before.ended_by is not None and before.ended_by.cause == PeriodCause.FAILURE
+    if is_fully_logged and (has_failed or not is_clone):
+        return fact._replace(kind=FactKind.RESTARTED)
+    return None
+
+
+def double_run_facts(incident: Incident) -> list[Fact]:
+    """Return when a service that is not a clone certainly ran on two nodes at once."""
+    facts: list[Fact] = []
+    for name, runs in runs_of(incident, FactKind.RAN).items():
+        if name not in multi_node_resources(incident) and is_user_service(incident, name):
+            facts += _overlap_facts(runs)
+    return sorted_with_ids(facts)
+
+
+def _overlap_facts(runs: list[BoundedRun]) -> Iterator[Fact]:
+    running: list[tuple[str, Fact]] = []
+    for run in runs:
+        fact = run.fact
+        if not fact.node:
+            continue
+        begun_us = fact.time_us or END_OF_TIME
+        if begun_us % SECOND == 0:  # a time without a fraction stands for its whole second
+            begun_us += SECOND - 1
+        running = [
+            (node, other) for node, other in running if other.end is None or is_later(other.end.earliest_us, begun_us)
+        ]
+        for node, other in running:
+            if node == fact.node:
+                continue
+            end = first_bounds([time for time in (fact.end, other.end) if time])
+            sources = (*fact.sources[:1], *other.sources[:1])
+            yield Fact(
+                kind=FactKind.RAN_TWICE,
+                begin=fact.begin,
+                end=end,
+                resource=fact.resource,
+                node=fact.node,
+                others=(node,),
+                sources=sources,
+            )
+        running.append((fact.node, fact))

@@ -1,0 +1,380 @@
+"""Facts on where resources ran and were promoted, with bounds on when each run began and ended."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Callable, Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from ha_report.cluster.changes.earlier_settings import resource_at
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
+    TimeIndex,
+    events_about,
+    events_of,
+    results_of,
+    time_or_end,
+)
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import CANCELLED, Event, OcfRc, Source
+from ha_report.cluster.nodes.ended_units import kill_of_unit
+from ha_report.cluster.operations.monitor_durations import monitor_delay_us
+from ha_report.cluster.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_MOMENT, ROUNDING
+from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
+from ha_report.history.absences import Absence, absence_at
+from ha_report.history.mode_switches import cluster_maintenance
+from ha_report.history.model import (
+    INACTIVE_STATES,
+    RUNNING_STATES,
+    PeriodCause,
+    ResourcePeriod,
+    State,
+    TimedResourcePeriod,
+    begin_order,
+    has_exact_begin,
+)
+from ha_report.history.periods import history_of
+from ha_report.history.statuses import recorded_operation_times
+from ha_report.history.time_bounds import Bounds, first_of, is_same_or_later, last_of, within
+from ha_report.history.unobserved_runs import unobserved_times
+from ha_report.times import MILLISECOND
+
+_REQUEST_KINDS = ("action-requested", "operation-requested", "operation-started")
+_RESULT_KINDS = ("operation-result", "action-confirmed", "action-failed")
+_STARTING_OPERATIONS = {FactKind.RAN: ("start", "migrate_from"), FactKind.PROMOTED: ("promote",)}
+
+
+class BoundedRun(NamedTuple):
+    """A time in which a resource ran, or was promoted, on a node."""
+
+    fact: Fact  # without an id, as `run_facts` may split it where logs are missing
+    first: ResourcePeriod
+    # The first period after it was last known to run: a stop, a failure, or the loss of its node.
+    ended_by: ResourcePeriod | None
+    after: ResourcePeriod | None  # the first period in which it no longer had its role
+    confirmed_us: int | None  # by the last line or status that shows it
+    was_killed: bool = False  # just before an orderly stop, so that no monitor noticed
+
+
+@per_incident
+def runs_of(incident: Incident, kind: FactKind) -> dict[str, list[BoundedRun]]:
+    """Return by resource when it ran, or when it was promoted, in order of time."""
+
+    def has_role(period: ResourcePeriod) -> bool:
+        if kind is FactKind.RAN:
+            return period.role is not None
+        return period.role == "Promoted"
+
+    runs = [
+        run
+        for by_node in history_of(incident).periods.values()
+        for periods in by_node.values()
+        for run in _bounded_runs(incident, kind, periods, has_role)
+    ]
+    runs.sort(key=lambda run: order_of(run.fact))
+    return grouped(runs, lambda run: run.first.resource)
+
+
+def run_facts(incident: Incident, kind: FactKind) -> list[Fact]:
+    """Return when resources ran on nodes, or when they were promoted there."""
+    runs = (run for resource_runs in runs_of(incident, kind).values() for run in resource_runs)
+    return sorted_with_ids(part for run in runs for part in _observed_parts(incident, run))
+
+
+def _observed_parts(incident: Incident, run: BoundedRun) -> Iterator[Fact]:
+    """Yield the parts of a run during which a log would have shown its stop."""
+    fact = run.fact
+    end_us = fact.end.earliest_us if fact.end else last_of(incident.window_us[1], run.confirmed_us)
+    if not (fact.node and fact.time_us and end_us and history_of(incident).times.has_any_log):
+        yield fact
+        return
+    times = unobserved_times(incident, run.first.resource, fact.node, fact.time_us, end_us)
+    shown_us = end_us
+    if not (run.ended_by and run.ended_by.operation):
+        shown_us = min(run.confirmed_us or fact.time_us, end_us)
+    before, after = [time for time in times if time[0] < shown_us], [time for time in times if time[0] >= shown_us]
+    if before:
+        yield fact._replace(end=Bounds(_last_monitored_us(incident, run.first, before[0][0]), None))
+        fact = fact._replace(begin=Bounds(None, min(before[-1][1], shown_us + ROUNDING)), how="found")
+    if after:
+        seen_us = last_of(fact.time_us, _last_monitored_us(incident, run.first, after[0][0]))
+        fact = fact._replace(end=Bounds(seen_us, fact.end and fact.end.latest_us))
+    yield fact
+
+
+def _bounded_runs(
+    incident: Incident, kind: FactKind, periods: Sequence[ResourcePeriod], has_role: Callable[[ResourcePeriod], bool]
+) -> Iterator[BoundedRun]:
+    for is_run, group in groupby(range(len(periods)), key=lambda index: has_role(periods[index])):
+        indexes = list(group)
+        if not is_run:
+            continue
+        first, last = (
+            periods[indexes[0]],
+            max((index for index in indexes if periods[index].state in RUNNING_STATES), default=indexes[0]),
+        )
+        following = periods[last + 1 : indexes[-1] + 4]
+        after = periods[indexes[-1] + 1] if indexes[-1] + 1 < len(periods) else None
+        before = periods[indexes[0] - 1] if indexes[0] else None
+        begin = _begin_bounds(incident, kind, before, first)
+        end = _end_bounds(incident, periods[last], following, has_role)
+        if end and _lacks_demotion(kind, following[0]):
+            end = within(_last_monitored_us(incident, periods[last], periods[last].confirmed_us), end.latest_us)
+        kill = _kill_before_stop(incident, periods[last], following[0]) if following else None
+        if kill and end:
+            end = within(kill.time_us, end.latest_us)
+        end = _widen_for_maintenance(incident, begin, end)
+        if end:
+            end = within(last_of(end.earliest_us, begin.earliest_us), end.latest_us)
+        how = "started" if first.operation in _STARTING_OPERATIONS[kind] else "found"
+        fact = Fact(
+            kind,
+            begin,
+            end,
+            first.resource,
+            first.node or None,
+            how=how,
+            sources=distinct_sources(first.source, after and after.source),
+        )
+        yield BoundedRun(
+            fact,
+            first,
+            ended_by=next(iter(following), None),
+            after=after,
+            confirmed_us=periods[last].confirmed_us,
+            was_killed=kill is not None,
+        )
+
+
+def _begin_bounds(incident: Incident, kind: FactKind, before: ResourcePeriod | None, first: ResourcePeriod) -> Bounds:
+    if first.is_exact and first.operation in _STARTING_OPERATIONS[kind]:
+        return _recorded_time(incident, first) or within(
+            _requested_us(incident, first, before) or first.begin_us, first.begin_us
+        )
+    if before and (before.state in INACTIVE_STATES or before.state in RUNNING_STATES):
+        return within(before.begin_us, first.begin_us)
+    return Bounds(None, first.begin_us)
+
+
+def _end_bounds(
+    incident: Incident,
+    last: ResourcePeriod,
+    following: Sequence[ResourcePeriod],
+    has_role: Callable[[ResourcePeriod], bool],
+) -> Bounds | None:
+    """Return when a run ended: after it was last known to run, and before it was first known not to."""
+    if not following:
+        return None
+    earliest_us = _last_known_running_us(incident, last, following[0])
+    for period in following:
+        if absence := _node_absence_causing(incident, period):
+            halt = absence.halt
+            if period is following[0] and halt.earliest_us:
+                earliest_us = last_of(halt.earliest_us, last.begin_us)
+            return within(earliest_us, halt.latest_us or _found_stopped_us(following))
+        if period.state in INACTIVE_STATES or (period.state in RUNNING_STATES and not has_role(period)):
+            return within(earliest_us, stop_finished_us(incident, period))
+        if period.state in RUNNING_STATES:
+            break
+    return Bounds(earliest_us, None)
+
+
+def _node_absence_causing(incident: Incident, period: ResourcePeriod) -> Absence | None:
+    """Return the node absence that began `period`, even if the period's cause is a failed stop."""
+    if period.cause == PeriodCause.LOST_NODE:
+        return absence_at(incident, period.node, period.begin_us)
+    if period.operation:
+        return None
+    absence = absence_at(incident, period.node, period.begin_us)
+    if absence and any(end.boot.source == period.source for end in absence.boots):
+        return absence
+    return None
+
+
+def _lacks_demotion(kind: FactKind, ended_by: ResourcePeriod) -> bool:
+    """Say whether only its stop shows that an instance had lost the promoted role."""
+    return kind is FactKind.PROMOTED and ended_by.operation == "stop"
+
+
+def _kill_before_stop(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> Event | None:
+    """Return systemd's line that a unit was killed between its last monitor and the request to stop it."""
+    may_be_killed = after.operation == "stop" and events_of(incident, "unit-failed")
+    if not may_be_killed or (request_us := _requested_us(incident, after, last)) is None:
+        return None
+    since_us = last_of(request_us - (_interval_us(incident, last, None) or ONE_MOMENT), last.begin_us)
+    return kill_of_unit(incident, last.resource, last.node, since_us, request_us - 1)
+
+
+def _found_stopped_us(following: Sequence[ResourcePeriod]) -> int | None:
+    """Return when the resource of a lost node was next known not to run there."""
+    settled = next((period for period in following if period.state in (*INACTIVE_STATES, *RUNNING_STATES)), None)
+    return settled.begin_us if settled and settled.state in INACTIVE_STATES else None
+
+
+def _last_known_running_us(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> int | None:
+    """Return until when a resource certainly ran, judging by what ended its last healthy period."""
+    if after.state == State.UNKNOWN:
+        return _last_monitored_us(incident, last, last.end_us)
+    if not has_exact_begin(after) or after.operation is None:
+        return _last_monitored_us(incident, last, last.confirmed_us)
+    if after.operation == "monitor":
+        if after.source in _unit_exit_sources(incident):
+            return after.begin_us
+        return _last_good_monitor_us(incident, last, after)
+    if after.cause == PeriodCause.FAILURE and after.state == State.POSSIBLY_RUNNING and after.operation != "stop":
+        request_us = _requested_us(incident, after, last) if _interval_us(incident, last, None) else None
+        return _last_monitored_us(incident, last, request_us)  # it may have failed because the service was dead
+    if recorded := _recorded_time(incident, after):
+        return recorded.earliest_us
+    return _requested_us(incident, after, last) or after.begin_us
+
+
+def _last_monitored_us(incident: Incident, running: ResourcePeriod, unreported_us: int | None) -> int | None:
+    """Return until when a resource certainly ran, given that no failure was reported up to `unreported_us`."""
+    interval_us = _interval_us(incident, running, None)
+    delay_us = interval_us + MONITOR_RUN if interval_us else 0
+    return last_of(running.begin_us, unreported_us and unreported_us - delay_us)
+
+
+def _recorded_time(incident: Incident, period: ResourcePeriod) -> Bounds | None:
+    """Return when the operation that began a period took effect, if only a CIB shows it."""
+    recorded = recorded_operation_times(incident).get(period.source) if period.operation else None
+    return recorded and within(recorded.earliest_us, last_of(recorded.latest_us, period.begin_us))
+
+
+def _last_good_monitor_us(incident: Incident, last: ResourcePeriod, failed: TimedResourcePeriod) -> int | None:
+    """Return when the monitor before a failed one ran.  Only the first success of a recurring monitor is logged."""
+    time_us = failed.begin_us
+    results = _results_by_node(incident, failed.resource).get(failed.node, [])
+    index = bisect_left(results, time_us, key=time_or_end)
+    monitor = results[index] if index < len(results) and results[index].operation == "monitor" else None
+    before = next(
+        (results[position] for position in range(index - 1, -1, -1) if results[position].status != CANCELLED), None
+    )
+    known_us = last.begin_us
+    if before and before.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED):
+        known_us = last_of(known_us, before.time_us)
+    interval_us = _interval_us(incident, failed, monitor)
+    requested_us = _requested_us(incident, failed, None)
+    is_newly_requested = requested_us is not None and not is_same_or_later(known_us, requested_us)
+    is_first_run = is_newly_requested or (index and results[index - 1].status == CANCELLED)
+    if interval_us is None or is_first_run:
+        return known_us
+    delay_us = monitor_delay_us(incident, failed.resource, failed.node, good_us=known_us, failed_us=time_us)
+    return last_of(known_us, time_us - interval_us - delay_us)
+
+
+def _interval_us(incident: Incident, failed: ResourcePeriod, result: Event | None) -> int | None:
+    """Return a monitor's interval from its result line, else the longest configured one: syslog omits it."""
+    resource = resource_at(incident, failed.resource, failed.begin_us)
+    configured = []
+    if resource:
+        configured = [row.interval_ms for row in resource.operations if row.name == "monitor" and row.interval_ms]
+    interval_ms = result.interval_ms if result and result.interval_ms is not None else max(configured, default=0)
+    return interval_ms * MILLISECOND or None
+
+
+def _requested_us(incident: Incident, period: ResourcePeriod, before: ResourcePeriod | None) -> int | None:
+    """Return when the operation was requested whose result began a period, if that was after `before` began."""
+    if period.begin_us is None:
+        return None
+    requests = _requests_by_action(incident, period.resource).get((period.node, period.operation), [])
+    since_us = period.begin_us - LONGEST_OPERATION
+    if before and has_exact_begin(before):
+        since_us = max(since_us, before.begin_us - ROUNDING)
+    index = bisect_right(requests, period.begin_us, key=time_or_end)
+    if index and is_same_or_later(requests[index - 1].time_us, since_us):
+        return requests[index - 1].time_us
+    return None
+
+
+def stop_finished_us(incident: Incident, period: ResourcePeriod) -> int | None:
+    """Return by when a stop had finished.  If only its request is logged, that is the time of the DC's next step."""
+    if recorded := _recorded_time(incident, period):
+        return recorded.latest_us
+    if period.begin_us is None:
+        return None
+    requests = _requests_by_action(incident, period.resource).get((period.node, period.operation), [])
+    index = bisect_left(requests, period.begin_us, key=time_or_end)
+    if not any(Source(request.file, request.line) == period.source for request in requests[index : index + 3]):
+        return period.begin_us
+    after_us = period.begin_us + 1
+    steps = (events_about(incident, [period.resource], "action-requested"), events_of(incident, "transition-ended"))
+    later = ((events, bisect_left(events, after_us, key=time_or_end)) for events in steps)
+    return first_of(*(events[index].time_us for events, index in later if index < len(events))) or period.begin_us
+
+
+def unanswered_start_us(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
+    """Return when the last start in a period was requested, if the period has no result for it."""
+    lines_of_starts = _lines_of_starts(incident, resource)
+    index = bisect_right(lines_of_starts, end_us, key=time_or_end)
+    last = lines_of_starts[index - 1] if index else None
+    if last and last.kind in _REQUEST_KINDS and time_or_end(last) >= begin_us:
+        return last.time_us
+    return None
+
+
+@per_incident
+def _lines_of_starts(incident: Incident, resource: str) -> list[Event]:
+    """Return the requests and results of a resource's starts in order; within one instant, results come last."""
+    starts = (
+        event
+        for event in events_about(incident, [resource], *_REQUEST_KINDS, *_RESULT_KINDS)
+        if event.operation == "start"
+    )
+    return sorted(starts, key=lambda event: (time_or_end(event), event.kind in _RESULT_KINDS))
+
+
+class KilledStart(NamedTuple):
+    """A start that failed because its systemd unit was killed."""
+
+    period: ResourcePeriod  # begins with the failure
+    requested_us: int
+    killed_us: int
+
+
+@per_incident
+def killed_starts(incident: Incident, resource: str) -> TimeIndex[KilledStart]:
+    """Return the starts that failed because the systemd unit was killed, indexed by the time of the kill."""
+    starts = []
+    by_node = history_of(incident).periods.get(resource, {}) if events_of(incident, "unit-failed") else {}
+    for periods in by_node.values():
+        for before, period in zip([None, *periods], periods, strict=False):
+            is_failed_start = period.operation == "start" and period.cause == PeriodCause.FAILURE
+            if not is_failed_start or period.begin_us is None:
+                continue
+            request_us = _requested_us(incident, period, before)
+            if request_us and (kill := kill_of_unit(incident, resource, period.node, request_us, period.begin_us)):
+                starts.append(KilledStart(period, request_us, kill.time_us))
+    starts.sort(key=lambda start: begin_order(start.period))
+    return TimeIndex(starts, lambda start: (start.killed_us, start.killed_us))
+
+
+def _widen_for_maintenance(incident: Incident, begin: Bounds, end: Bounds | None) -> Bounds | None:
+    """Widen the end of a run that reaches into maintenance mode: without monitors, nothing proves that it ran."""
+    until_us = end.earliest_us if end else END_OF_TIME
+    if until_us is None:
+        return end
+    for span in cluster_maintenance(incident):
+        has_begun = (span.begin.earliest_us or END_OF_TIME) < until_us
+        has_ended = span.end is not None and (span.end.latest_us or END_OF_TIME) < until_us
+        if has_begun and not has_ended:
+            return within(last_of(span.begin.earliest_us, begin.latest_us), end and end.latest_us)
+    return end
+
+
+@per_incident
+def _requests_by_action(incident: Incident, resource: str) -> dict[tuple[str | None, str | None], list[Event]]:
+    return grouped(
+        events_about(incident, [resource], *_REQUEST_KINDS), lambda event: (event.node or event.writer, event.operation)
+    )
+
+
+@per_incident
+def _results_by_node(incident: Incident, resource: str) -> dict[str | None, list[Event]]:
+    return grouped(results_of(incident, resource), lambda event: event.node)
+
+
+@per_incident
+def _unit_exit_sources(incident: Incident) -> set[Source]:
+    return {Source(event.file, event.line) for event in events_of(incident, "unit-failed", "unit-stopped")}

@@ -1,0 +1,85 @@
+"""Finds when each node was the DC, and when it was in standby or maintenance mode."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
+    any_between,
+    events_of,
+    has_time,
+    timed_events_of,
+)
+from ha_report.cluster.grouping import in_runs
+from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
+from ha_report.cluster.time_tolerances import (
+    DC_GAP,
+    ROUNDING,
+)
+from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, Span
+from ha_report.history.statuses import statuses
+
+_MODES = ("standby", "maintenance")
+
+
+def node_mode_spans(incident: Incident) -> dict[str, list[Span]]:
+    """Return when each node was in standby or maintenance mode, by the scheduler's log and the statuses."""
+    changes = [
+        (event.time_us, event.node, event.value_text, Source(event.file, event.line))
+        for event in events_of(incident, "online-status")
+        if event.time_us is not None and event.node
+    ]
+    changes += [
+        (min(status.time_us or END_OF_TIME, END_OF_TIME - 1), node, text.partition(" ")[0], status.source)
+        for status in statuses(incident)
+        for node, text in status.node_states.items()
+        if text.startswith(ACTIVE_NODE_STATES)
+    ]
+    by_node: dict[str, list[Span]] = defaultdict(list)
+    for time_us, node, mode, source in sorted(changes, key=lambda change: change[0]):
+        spans = by_node[node]
+        if spans and spans[-1].lasts and spans[-1].what != mode:
+            spans[-1] = spans[-1]._replace(end_us=time_us)
+        if mode in _MODES and not (spans and spans[-1].lasts):
+            spans.append(Span(time_us, END_OF_TIME, mode, source))
+    return dict(by_node)
+
+
+def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> list[Span]:
+    """Return when a node was the DC, from its log, or without one from the logs of other nodes."""
+    events = events_of(incident, "dc-takeover", "dc-set", "dc-unset")
+    relevant = [event for event in events if event.writer == node] or [
+        event for event in events if event.kind == "dc-set"
+    ]
+    changes: list[tuple[int, Source | None]] = []
+    for event in filter(has_time, relevant):
+        source = Source(event.file, event.line) if _makes_dc(event, node) else None
+        changes.append((event.time_us, source))
+    ending_states = {Membership.STARTING, *AWAY_STATES} - {Membership.CUT_OFF, Membership.UNCLEAN, Membership.OFFLINE}
+    ends = (
+        candidate
+        for candidate in periods
+        if candidate.state in ending_states or (candidate.state == Membership.OFFLINE and candidate.is_exact)
+    )
+    changes += [(period.begin_us, None) for period in ends if period.begin_us]
+    spans: list[Span] = []
+    for time_us, source in sorted(changes, key=lambda change: change[0]):
+        is_dc = bool(spans) and spans[-1].lasts
+        if is_dc and not source:
+            spans[-1] = spans[-1]._replace(end_us=time_us)
+        elif source and not is_dc:
+            spans.append(Span(time_us, END_OF_TIME, "dc", source))
+    other_dc_times = [event.time_us for event in timed_events_of(incident, "dc-set", "second-dc") if event.node != node]
+
+    def is_same_term(run: list[Span], span: Span) -> bool:
+        gap_us = span.begin_us - run[-1].end_us
+        return gap_us <= ROUNDING or (
+            gap_us <= DC_GAP and not any_between(other_dc_times, run[-1].end_us, span.begin_us)
+        )
+
+    return [run[0]._replace(end_us=run[-1].end_us) for run in in_runs(spans, is_same_term)]
+
+
+def _makes_dc(event: Event, node: str) -> bool:
+    return event.kind == "dc-takeover" or (event.kind == "dc-set" and event.node == node)

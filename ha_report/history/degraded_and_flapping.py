@@ -1,0 +1,122 @@
+"""Services that run, but not as they should: a clone that lacks instances, and a resource that fails again and again."""
+
+from bisect import bisect_right
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.constraint_graph import constraints, name_and_parent_names
+from ha_report.cluster.config.lookups import (
+    CLONES,
+    FALSE,
+    is_user_service,
+    multi_node_resources,
+    parents_of,
+    properties_of,
+    states_of,
+)
+from ha_report.cluster.event_lookups import failed_by_resource
+from ha_report.cluster.operations.repeats import same_cause_since
+from ha_report.cluster.time_tolerances import MAX_FLAPPING_INTERVAL, ROUNDING
+from ha_report.history.last_state import is_node_up, resource_location
+from ha_report.history.model import RUNNING_STATES, PeriodCause
+from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import is_later
+from ha_report.times import SECOND
+
+_MIN_FAILURES = 3  # in a row, to count as flapping
+_QUIET_INTERVALS = 3  # flapping has ended after this many average intervals without a failure
+
+
+class Degraded(NamedTuple):
+    """A clone that runs on fewer nodes than it should."""
+
+    name: str
+    running: int
+    wanted: int
+
+
+class Flapping(NamedTuple):
+    """A resource that fails in the same way soon after each start, up to the end of the files."""
+
+    name: str
+    failures: int
+    every_us: int  # on average
+    since_us: int
+
+
+def degraded_clones(incident: Incident) -> tuple[Degraded, ...]:
+    """Return the clones that run, but are missing on a node that is ready for them."""
+    by_clone: dict[str, Degraded] = {}
+    for name in sorted(multi_node_resources(incident)):
+        running = len(resource_location(incident, name).running)
+        if running and is_user_service(incident, name) and history_of(incident).disabled_or_removed(name) is None:
+            clone = next((parent for parent in parents_of(incident, name) if parent.kind in CLONES), None)
+            clone_max = clone and (clone.meta.get("clone-max") or clone.parameters.get("replicas"))
+            wanted = running + len(list(_nodes_missing_instance(incident, name)))
+            if clone_max and clone_max.isdecimal():
+                wanted = min(wanted, int(clone_max[:9]))
+            if clone:
+                clone_name = clone.id
+            else:
+                clone_name = next((row.parent for row in states_of(incident, name) if row.parent), name)
+            is_worst_member = clone_name not in by_clone or running < by_clone[clone_name].running
+            if running < wanted and is_worst_member:
+                by_clone[clone_name] = Degraded(clone_name, running, wanted)
+    return tuple(by_clone.values())
+
+
+def _nodes_missing_instance(incident: Incident, name: str) -> Iterator[str]:
+    """Yield the active nodes on which an instance failed, or is stopped though nothing is known to keep it away."""
+    ready = {node.name: node for node in incident.nodes if node.state == "online" and is_node_up(incident, node.name)}
+    failed = {failed.node for failed in failed_by_resource(incident).get(name, ())}
+    may_run_anywhere = _may_run_everywhere(incident, name)
+    for node, period in history_of(incident).last(name).items():
+        if node in ready and period.state not in RUNNING_STATES:
+            is_remote = not {"remote", "guest"}.isdisjoint(ready[node].roles)
+            if period.cause == PeriodCause.FAILURE or node in failed or (may_run_anywhere and not is_remote):
+                yield node
+        elif node in failed and period.state not in RUNNING_STATES and not any(row.state for row in incident.nodes):
+            yield node  # a pasted status may lack the list of nodes
+
+
+def _may_run_everywhere(incident: Incident, name: str) -> bool:
+    """Say whether a clone is meant for all nodes: by its configuration, else by a status that lists a stopped instance."""
+    parents = parents_of(incident, name)
+    if not parents:
+        rows = states_of(incident, name)
+        is_bundled = any(node.name in {row.node for row in rows} for node in incident.nodes if "guest" in node.roles)
+        return not is_bundled and any(not row.runs for row in rows)
+    if parents[-1].kind == "bundle" or properties_of(incident).get("symmetric-cluster", "").lower() in FALSE:
+        return False
+    names = name_and_parent_names(incident, name)
+    return all(row.kind == "order" or names.isdisjoint(row.resources[:1] or names) for row in constraints(incident))
+
+
+def flapping_services(incident: Incident) -> tuple[Flapping, ...]:
+    """Return the resources that run now, but have failed at short intervals up to the end of the files."""
+    candidates = (
+        _detect_flapping(incident, name)
+        for name in sorted(history_of(incident).periods)
+        if is_user_service(incident, name)
+    )
+    return tuple(flapping for flapping in candidates if flapping and resource_location(incident, flapping.name).runs)
+
+
+def _detect_flapping(incident: Incident, name: str) -> Flapping | None:
+    times = sorted(
+        period.begin_us
+        for periods in history_of(incident).periods[name].values()
+        for period in periods
+        if period.cause == PeriodCause.FAILURE and period.operation == "monitor" and period.begin_us
+    )
+    times = times[bisect_right(times, same_cause_since(incident, name, "monitor") + ROUNDING) :]
+    first = len(times) - 1
+    while first > 0 and times[first] - times[first - 1] <= MAX_FLAPPING_INTERVAL:
+        first -= 1
+    run = times[first:]
+    if len(run) < _MIN_FAILURES or run[-1] - run[0] < _MIN_FAILURES * SECOND:  # instances of a clone can fail together
+        return None
+    every_us = (run[-1] - run[0]) // (len(run) - 1)
+    has_calmed_down = is_later(incident.window_us[1], run[-1] + _QUIET_INTERVALS * every_us)
+    return None if has_calmed_down else Flapping(name, len(run), every_us, run[0])

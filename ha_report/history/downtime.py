@@ -1,0 +1,261 @@
+"""Finds when each resource ran on no node, why, and whether that was intended."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
+from ha_report.cluster.time_tolerances import PROMPT_START, RESTART_PAUSE
+from ha_report.history.disabled_periods import REMOVED
+from ha_report.history.last_state import is_down_now
+from ha_report.history.model import (
+    PeriodCause,
+    ResourcePeriod,
+    Span,
+    State,
+    TimedResourcePeriod,
+    has_begin,
+    has_exact_begin,
+)
+from ha_report.history.periods import history_of
+from ha_report.history.run_intervals import RunInterval, all_run_intervals, run_intervals_of
+from ha_report.history.unobserved_runs import is_observed
+from ha_report.times import utc
+
+DOWN, UNSURE = "down", "unsure"
+
+
+class Downtime(NamedTuple):
+    """A period in which a resource ran on no node."""
+
+    resource: str
+    begin_us: int
+    end_us: int | None  # None: it is not known to run again at the end of the files
+    ended_by: Source | None
+    kind: str  # "down", "disabled", "removed"; "unsure": it may have run on a node whose log is missing
+    cause: PeriodCause | None
+    ran_before: bool = True  # False: the resource's first line is a failed start or a stop
+
+    @property
+    def begin(self) -> datetime | None:
+        """Return when it stopped running."""
+        return utc(self.begin_us)
+
+    @property
+    def end(self) -> datetime | None:
+        """Return when it ran again; None if it did not."""
+        return utc(self.end_us)
+
+
+@per_incident
+def downtime(incident: Incident) -> tuple[Downtime, ...]:
+    """Return the times that a service was down after it had run; clones are left out, and so are stops by target-role."""
+    cloned = multi_node_resources(incident)
+    outages = [
+        gap
+        for name, gaps in _gaps_by_resource(incident).items()
+        if name not in cloned
+        for gap in gaps
+        if gap.ran_before
+        and gap.begin_us != gap.end_us
+        and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
+    ]
+    return tuple(sorted(outages, key=lambda gap: (gap.begin_us, run_intervals_of(incident, gap.resource)[0].begin_us)))
+
+
+def downtime_begun_between(incident: Incident, begin_us: int, end_us: int) -> list[Downtime]:
+    """Return the downtime that began between two times."""
+    return _run_ends_and_gap_begins(incident)[1].overlapping(begin_us, end_us)
+
+
+def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us: int = 0) -> list[Downtime]:
+    """Return the downtime of the resources that ran on a node until it left, give or take `slack_us`."""
+    intervals = _run_ends_and_gap_begins(incident)[0].overlapping(time_us - slack_us, time_us + slack_us)
+    names = {interval.resource for interval in intervals if interval.node == node and interval.begin_us < time_us}
+    return [
+        gap for gap in downtime_begun_between(incident, time_us - slack_us, time_us + slack_us) if gap.resource in names
+    ]
+
+
+@per_incident
+def _run_ends_and_gap_begins(incident: Incident) -> tuple[TimeIndex[RunInterval], TimeIndex[Downtime]]:
+    intervals = TimeIndex(
+        all_run_intervals(incident), lambda interval: (interval.end_us or END_OF_TIME, interval.end_us or END_OF_TIME)
+    )
+    return intervals, TimeIndex(downtime(incident), lambda gap: (gap.begin_us, gap.begin_us))
+
+
+@per_incident
+def gaps_of(incident: Incident, resource: str) -> list[Downtime]:
+    """Return all times that a service ran nowhere, in order, as far as the files show when they began and ended."""
+    return [gap for gap in all_gaps_of(incident, resource) if gap.begin_us != gap.end_us]
+
+
+def all_gaps_of(incident: Incident, resource: str) -> list[Downtime]:
+    """Return the downtime of a service, including gaps of zero length in logs with whole seconds."""
+    return _gaps_by_resource(incident).get(resource, [])
+
+
+def is_superseded(incident: Incident, resource: str, time_us: int) -> bool:
+    """Say whether later events make what happened to a resource at `time_us` irrelevant to its being stopped now.
+
+    It was deleted since, or it ran again and then stopped for another reason than a failure.
+    """
+    name = base_name(resource)
+    if history_of(incident).disabled_or_removed(name) == REMOVED:
+        return True
+    gaps, intervals = gaps_of(incident, name), run_intervals_of(incident, name)
+    is_stopped_otherwise = (
+        bool(gaps) and gaps[-1].end_us is None and gaps[-1].cause in (PeriodCause.LOST_NODE, PeriodCause.REQUEST)
+    )
+    return (
+        is_stopped_otherwise
+        and bool(intervals)
+        and intervals[-1].first.operation == "start"
+        and intervals[-1].begin_us > time_us
+    )
+
+
+@per_incident
+def _gaps_by_resource(incident: Incident) -> dict[str, list[Downtime]]:
+    history = history_of(incident)
+    return {
+        name: [
+            part
+            for gap in _gaps_between_runs(incident, name)
+            for part in _split_by_intent(incident, gap, _intended_stops(incident, name))
+        ]
+        for name in history.periods
+        if is_user_service(incident, name)
+    }
+
+
+def _intended_stops(incident: Incident, name: str) -> Sequence[Span]:
+    """Return when a resource was disabled or removed, without attempts to restart a unit that had failed to start."""
+    spans = history_of(incident).disabled_spans.get(name, ())
+    for failed in unnoticed_failed_starts(incident).values():
+        if failed.resource == name:
+            spans = [span for span in spans if span.lasts or not failed.covers(span.begin_us)]
+    return spans
+
+
+def _gaps_between_runs(incident: Incident, name: str) -> Iterator[Downtime]:
+    intervals = run_intervals_of(incident, name)
+    first_run = intervals[0] if intervals else None
+    until_us = first_run.begin_us if first_run else END_OF_TIME
+    if first := _first_sign_of_outage(incident, name, until_us):
+        yield from _gap_until_run(incident, first, first_run, ran_before=False)
+    latest: RunInterval | None = None  # the run so far that ends last
+    for interval in (*intervals, None):
+        after = latest.after if latest else None
+        if after and has_exact_begin(after) and (interval is None or _begins_after(interval, after)):
+            yield from _gap_until_run(incident, after, interval, ran_before=True)
+        if interval is not None and (
+            latest is None or (interval.end_us or END_OF_TIME) >= (latest.end_us or END_OF_TIME)
+        ):
+            latest = interval
+
+
+def _begins_after(interval: RunInterval, after: TimedResourcePeriod) -> bool:
+    """Say whether a run began after another had ended; a log in whole seconds gives a quick move one time."""
+    has_stopped = after.operation == "stop" or after.cause == PeriodCause.LOST_NODE
+    is_stop_and_start = has_stopped and interval.first.operation == "start"
+    return interval.begin_us > after.begin_us or (interval.begin_us == after.begin_us and is_stop_and_start)
+
+
+def _first_sign_of_outage(incident: Incident, name: str, before_us: int) -> TimedResourcePeriod | None:
+    """Return the failure or stop that shows a resource down before its first known run: the logs may begin after its start."""
+    signs = [
+        period
+        for periods in history_of(incident).periods[name].values()
+        for period in periods
+        if has_exact_begin(period)
+        and period.begin_us < before_us
+        and _shows_outage(period, will_run=before_us < END_OF_TIME)
+    ]
+    return min(signs, key=lambda period: period.begin_us, default=None)
+
+
+def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
+    """Say whether a period shows the resource down.  Before its first run, only a failed start or a stop does."""
+    if period.cause == PeriodCause.FAILURE:
+        return period.operation == "start" or not will_run
+    return period.operation == "stop" and period.state == State.STOPPED
+
+
+def _gap_until_run(
+    incident: Incident, first: TimedResourcePeriod, interval: RunInterval | None, *, ran_before: bool
+) -> Iterator[Downtime]:
+    """Yield the gap from the period `first` to `interval`, unless its end is unknown or the resource turned out to have kept running."""
+    name, begin_us = first.resource, first.begin_us
+    if interval is None:
+        is_down = is_down_now(incident, name)
+        if is_down is not False:
+            yield Downtime(
+                resource=name,
+                begin_us=begin_us,
+                end_us=None,
+                ended_by=None,
+                kind=DOWN if is_down else UNSURE,
+                cause=first.cause,
+                ran_before=ran_before,
+            )
+        return
+    has_kept_running = (
+        first.state == State.POSSIBLY_RUNNING and first.end_us == interval.begin_us and interval.node == first.node
+    )
+    if interval.first.is_exact and not (has_kept_running and interval.first.operation == "monitor"):
+        kind = DOWN if is_observed(incident, name, begin_us, interval.begin_us) else UNSURE
+        yield Downtime(
+            resource=name,
+            begin_us=begin_us,
+            end_us=interval.begin_us,
+            ended_by=interval.source,
+            kind=kind,
+            cause=first.cause,
+            ran_before=ran_before,
+        )
+
+
+def _split_by_intent(incident: Incident, gap: Downtime, disabled_spans: Sequence[Span]) -> Iterator[Downtime]:
+    """Yield a gap in parts: while the resource was meant to run, and while it was disabled or removed.
+
+    The time needed to start a re-enabled resource counts as part of the intended stop, unless a start failed.
+    """
+    begin_us, end_us = gap.begin_us, gap.end_us or END_OF_TIME
+    for span in disabled_spans:
+        if span.end_us <= begin_us or span.begin_us >= end_us:
+            continue
+        has_caused_gap = not span.is_exact and gap.cause not in (
+            PeriodCause.FAILURE,
+            PeriodCause.LOST_NODE,
+            PeriodCause.DEPENDENCY,
+        )
+        since_us = begin_us if has_caused_gap else span.begin_us
+        if since_us >= END_OF_TIME - 1:
+            break
+        has_failed = span.end_us < end_us and _failed_starts(incident, gap.resource).touches(span.end_us, end_us)
+        if has_failed and since_us <= begin_us and span.end_us - begin_us <= RESTART_PAUSE:
+            continue  # a restart that failed: the outage began with its stop
+        if since_us > begin_us:
+            yield gap._replace(begin_us=begin_us, end_us=since_us, ended_by=span.source)
+        has_started_promptly = gap.end_us is not None and end_us - span.end_us <= PROMPT_START and not has_failed
+        is_last_part = span.end_us >= end_us or has_started_promptly
+        until_us = gap.end_us if is_last_part else span.end_us
+        yield gap._replace(begin_us=max(since_us, begin_us), end_us=until_us, kind=span.what, cause=PeriodCause.REQUEST)
+        if is_last_part:
+            return
+        cause = PeriodCause.FAILURE if has_failed else None
+        begin_us, gap = span.end_us, gap._replace(cause=cause)
+    yield gap._replace(begin_us=begin_us)
+
+
+@per_incident
+def _failed_starts(incident: Incident, name: str) -> TimeIndex[TimedResourcePeriod]:
+    periods = (period for node_periods in history_of(incident).periods[name].values() for period in node_periods)
+    failed = (period for period in periods if period.cause == PeriodCause.FAILURE and period.operation == "start")
+    return TimeIndex(filter(has_begin, failed), lambda period: (period.begin_us, period.begin_us))

@@ -1,0 +1,114 @@
+"""Decides whether an error message is obsolete, because the cluster recovered after it or was still being set up."""
+
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.event_lookups import cluster_events, events_of, timed_events_of
+from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
+from ha_report.cluster.time_tolerances import LOGGING_AFTER_STOP, MESSAGE_TO_TRANSITION_END
+from ha_report.history.last_state import has_outage
+from ha_report.history.model import Membership
+from ha_report.history.periods import history_of
+from ha_report.history.run_intervals import all_run_intervals
+from ha_report.history.time_bounds import is_later, last_of
+from ha_report.results.finding import Finding
+from ha_report.times import microseconds
+
+
+class _Recoveries(NamedTuple):
+    """The last signs that the cluster works, by resource; None stands for any resource."""
+
+    times_us: dict[str | None, int]
+    lines: dict[tuple[str | None, str], int]  # by resource and file
+    healthy_us: int  # the last time that the cluster was healthy; earlier errors are obsolete
+
+
+def cluster_recovered_after(
+    incident: Incident, source: Source, time_us: int | None, resource: str | None = None
+) -> bool:
+    """Say whether the cluster kept working after a line.
+
+    It did if it started or promoted `resource` (None: any), ended a transition minutes later, or shows nothing down.
+    """
+    last, name = _last_recoveries(incident), resource and base_name(resource)
+    if last.lines.get((name, source.file), 0) > source.line:
+        return True
+    return time_us is not None and max(last.times_us.get(name, 0), last.healthy_us) > time_us
+
+
+def cluster_has_worked(incident: Incident) -> bool:
+    """Say whether the files show the cluster at work: a start, a status in which nothing is down, or minutes of routine."""
+    last = _last_recoveries(incident)
+    first_us = next((event.time_us for event in cluster_events(incident)), None)
+    return None in last.times_us or last.healthy_us > (first_us or 0)
+
+
+def cluster_recovered_after_finding(incident: Incident, finding: Finding) -> bool:
+    """Say whether the cluster kept working after the first line that a finding quotes."""
+    time_us = None if finding.time is None else microseconds(finding.time)
+    return any(
+        cluster_recovered_after(incident, Source(line.file, line.line), time_us) for line in finding.evidence[:1]
+    )
+
+
+def is_node_accounted_for(incident: Incident, event: Event) -> bool:
+    """Say whether the other node that a message is about came back after it, or was shut down on request."""
+    nodes = history_of(incident).nodes
+    if event.time_us is None:
+        return False
+    if is_about_unnamed_dc(event):
+        ends = (periods[-1] for periods in nodes.values() if periods and periods[-1].state == Membership.SHUT_DOWN)
+        return any(abs(end.begin_us - event.time_us) <= LOGGING_AFTER_STOP for end in ends if end.begin_us is not None)
+    if event.node is None or event.node == event.writer:
+        return False
+    periods = nodes.get(event.node)
+    if not periods:
+        return False
+    last = periods[-1]
+    return last.state == Membership.SHUT_DOWN or (
+        last.state == Membership.ONLINE and is_later(last.begin_us, event.time_us)
+    )
+
+
+def is_about_unnamed_dc(event: Event) -> bool:
+    """Say whether a node reports that the DC is gone, without its name; the event then has the name of its writer."""
+    return event.kind == "dc-dead" and event.node in (None, event.writer)
+
+
+@per_incident
+def _last_recoveries(incident: Incident) -> _Recoveries:
+    healthy_times = [
+        event.time_us - MESSAGE_TO_TRANSITION_END for event in events_of(incident, "transition-ended") if event.time_us
+    ]
+    if not has_outage(incident):
+        healthy_times += [
+            snapshot.time_us for snapshot in incident.snapshots if snapshot.resources and snapshot.time_us
+        ]
+    last = _Recoveries({}, {}, max(healthy_times, default=0))
+    for event in events_of(incident, "operation-result", "action-requested"):
+        is_result = event.kind == "operation-result"
+        if event.operation in ("start", "promote") and event.resource and (event.rc == OcfRc.OK or not is_result):
+            names: list[str | None] = [base_name(event.resource)]
+            if is_result:
+                names.append(None)
+            for name in names:
+                last.times_us[name] = last_of(last.times_us.get(name, 0), event.time_us)
+                last.lines[name, event.file] = max(last.lines.get((name, event.file), 0), event.line)
+    return last
+
+
+def end_of_set_up(incident: Incident) -> int | None:
+    """Return when the first service started in a cluster that began without a configuration; None if there is no such start."""
+    empty_cibs = timed_events_of(incident, "cib-empty")
+    if not empty_cibs:
+        return None
+    first = next((run for run in all_run_intervals(incident) if is_user_service(incident, run.resource)), None)
+    if first is not None and empty_cibs[0].time_us <= first.begin_us:
+        return first.begin_us
+    return None
+
+
+def is_during_set_up(time_us: int | None, end_us: int | None) -> bool:
+    """Say whether a time is before the end of a set-up."""
+    return time_us is not None and end_us is not None and time_us <= end_us

@@ -1,0 +1,178 @@
+"""Finds the periods that each node's log covers, and corrects times that were logged with a wrong clock after a boot.
+
+A machine can boot with a clock that is hours off, until NTP steps it.  The order of the lines is still right.
+"""
+
+from bisect import bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
+from operator import attrgetter
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of, logged_by, timed_between
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.departures import Departure, departures
+from ha_report.cluster.time_tolerances import LOG_LINES_APART, ONE_MOMENT, ROUNDING
+from ha_report.times import SECOND
+
+# Logged only by a node that is up.
+CONTROLLER_EVENTS = (
+    "operation-result",
+    "controller-state",
+    "dc-set",
+    "transition-ended",
+)
+_STACK_START = "stack-started"
+
+
+class LogTimes:
+    """The times of the nodes' own logs."""
+
+    def __init__(self, incident: Incident) -> None:
+        self._spans = _log_spans_by_node(incident)
+        self._corrected = dict(_corrections(incident))
+
+    def time_of(self, event: Event) -> tuple[int | None, bool]:
+        """Return when an event happened, and whether that is exact: the time of a wrong clock is only estimated."""
+        corrected = self._corrected.get((event.file, event.line))
+        return (event.time_us, True) if corrected is None else (corrected, False)
+
+    def covered_until(self, node: str, time_us: int | None) -> int | None:
+        """Return until when the node's own log continues from `time_us`; None if no log is known to cover that time."""
+        if time_us is None:
+            return None
+        spans = self._spans.get(node, [])
+        index = bisect_right(spans, time_us, key=lambda span: span[0])
+        return spans[index - 1][1] if index and time_us <= spans[index - 1][1] else None
+
+    def spans_of(self, node: str) -> list[tuple[int, int]]:
+        """Return in order the times that the node's own log covers."""
+        return self._spans.get(node, [])
+
+    @property
+    def has_any_log(self) -> bool:
+        """Whether any log has lines of a controller."""
+        return bool(self._spans)
+
+    def has_log(self, node: str) -> bool:
+        """Say whether any log has lines of the node's controller."""
+        return node in self._spans
+
+    def covers(self, node: str, time_us: int | None) -> bool:
+        """Say whether the node's own log would show an operation at that time."""
+        return self.covered_until(node, time_us) is not None
+
+
+def _log_spans_by_node(incident: Incident) -> dict[str, list[tuple[int, int]]]:
+    """Return the times of the logs in which each node's controller writes, in order; logs that touch are joined."""
+    files = {file.path: file for file in incident.inputs}
+    spans: dict[tuple[str, str], tuple[int, int]] = {}
+    for event in events_of(incident, *CONTROLLER_EVENTS):
+        if event.writer and event.time_us is not None:
+            key = event.writer, event.file
+            first_us = spans[key][0] if key in spans else event.time_us
+            spans[key] = first_us, event.time_us
+    by_node: dict[str, list[tuple[int, int]]] = defaultdict(list)
+    for (node, path), (first, last) in spans.items():
+        file = files.get(path)
+        begin = file.first_time_us if file is not None and file.node == node else None  # a central log has no node
+        by_node[node].append((min(first, begin or first), max(last, (file and file.last_time_us) or last)))
+    return {node: merge_spans(node_spans, LOG_LINES_APART) for node, node_spans in by_node.items()}
+
+
+def merge_spans(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tuple[int, int]]:
+    """Return the spans in order, merging those that overlap or are at most `slack_us` apart."""
+    merged: list[tuple[int, int]] = []
+    for begin, end in sorted(spans):
+        if merged and begin <= merged[-1][1] + slack_us:
+            merged[-1] = merged[-1][0], max(merged[-1][1], end)
+        else:
+            merged.append((begin, end))
+    return merged
+
+
+def _corrections(incident: Incident) -> Iterator[tuple[tuple[str, int], int]]:
+    """Yield file and line of each event that was logged with a wrong clock, and an estimate of its time."""
+    if not events_of(incident, _STACK_START):
+        return
+    for departure in departures(incident):
+        yield from (
+            ((event.file, event.line), time_us) for event, time_us in _corrections_before_rejoin(incident, departure)
+        )
+    kinds = (*CONTROLLER_EVENTS, _STACK_START, "stack-stopped", "action-confirmed")
+    for events in grouped(
+        timed_between(events_of(incident, *kinds), 0, END_OF_TIME), attrgetter("file", "writer")
+    ).values():
+        if any(earlier.line > later.line for earlier, later in pairwise(events)):
+            in_order = sorted(distinct_events(events), key=lambda event: event.line)
+            yield from (
+                ((event.file, event.line), time_us) for event, time_us in _corrections_in_log(incident, in_order)
+            )
+
+
+def _corrections_before_rejoin(incident: Incident, departure: Departure) -> Iterator[tuple[TimedEvent, int]]:
+    """Yield what a node logged before the others saw it again, if its clock was some seconds behind theirs.
+
+    The offset comes from a membership that both sides logged.  This needs a restart of the node, as the sides of a
+    split number their memberships independently.
+    """
+    node, back_us = departure.node, departure.back_us
+    if back_us is None or not logged_by(incident, node, departure.time_us, back_us, _STACK_START):
+        return
+    peer_memberships = logged_by(
+        incident, departure.reports[0].writer, back_us - ROUNDING, back_us + ROUNDING, "membership"
+    )
+    rings: dict[str | None, int] = {
+        event.value: event.time_us for event in peer_memberships if event.value and "Members[" not in event.text
+    }
+    node_memberships = logged_by(
+        incident, node, max(departure.time_us, back_us - LOG_LINES_APART), back_us - ONE_MOMENT, "membership"
+    )
+    if join := next((event for event in node_memberships if event.value in rings), None):
+        offset_us = rings[join.value] - join.time_us
+        if join.time_us % SECOND == 0:
+            offset_us += SECOND  # rounded up, so that results follow their requests
+        later = logged_by(incident, node, back_us, back_us + offset_us, *CONTROLLER_EVENTS)
+        for event in logged_by(incident, node, join.time_us, back_us - 1, *CONTROLLER_EVENTS):
+            yield event, min([event.time_us + offset_us, *(first.time_us for first in later[:1])])
+
+
+def _corrections_in_log(incident: Incident, events: Sequence[TimedEvent]) -> Iterator[tuple[TimedEvent, int]]:
+    """Yield the events of one log that have a wrong time; `events` are in the order of their lines."""
+    boot: int | None = None
+    for number, event in enumerate(events):
+        before = events[number - 1] if number else event
+        step_us = before.time_us - event.time_us
+        if step_us > LOG_LINES_APART and event.kind == _STACK_START:
+            yield from _corrections_for_slow_clock(incident, before, events[number:])
+        elif step_us > LOG_LINES_APART and boot is not None and _is_same_process(events[boot:number], event):
+            earliest = events[boot - 1].time_us if boot else 0
+            yield from ((early, max(early.time_us - step_us - 1, earliest)) for early in events[boot:number])
+            boot = None
+        if event.kind == _STACK_START and (boot is None or before.kind != _STACK_START):
+            boot = number
+
+
+def _is_same_process(since_boot: Sequence[TimedEvent], event: TimedEvent) -> bool:
+    """Say whether the controller that logs `event` also ran before it: otherwise two logs were joined in the wrong order."""
+    return any(earlier.pid == event.pid and earlier.kind in CONTROLLER_EVENTS for earlier in since_boot)
+
+
+def _corrections_for_slow_clock(
+    incident: Incident, before: TimedEvent, events: Sequence[TimedEvent]
+) -> Iterator[tuple[TimedEvent, int]]:
+    """Yield the events after a boot with a slow clock, shifted to when the other nodes saw the node again."""
+    return_times = (departure.back_us for departure in departures(incident) if departure.node == before.writer)
+    back_us = next((time_us for time_us in return_times if time_us is not None and time_us > before.time_us), None)
+    end = next((number for number, event in enumerate(events) if event.time_us >= before.time_us), None)
+    if back_us is None and end is None:
+        return  # an older log was appended
+    offset_us = (back_us or before.time_us) - events[0].time_us
+    for event in events[:end]:
+        time_us = event.time_us + offset_us
+        if end is not None:
+            time_us = min(time_us, events[end].time_us)
+        yield event, time_us

@@ -1,0 +1,312 @@
+"""Begins, confirms and ends the periods of resources as the evidence arrives in order of time."""
+
+from collections import defaultdict
+from collections.abc import Container
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
+from ha_report.cluster.time_tolerances import (
+    COLLECTION_DURATION,
+    NEW_MEMBERSHIP,
+    ONE_GATHERING,
+    ROUNDING,
+    STATUS_AGE,
+)
+from ha_report.history.log_times import LogTimes
+from ha_report.history.mode_switches import left_resources_running
+from ha_report.history.model import (
+    ANY_NODE,
+    INACTIVE_STATES,
+    POSSIBLY_ACTIVE_STATES,
+    RUNNING_STATES,
+    Membership,
+    NodePeriod,
+    Observation,
+    PeriodCause,
+    ResourcePeriod,
+    Span,
+    State,
+    has_exact_begin,
+)
+from ha_report.history.statuses import (
+    ClusterStatus,
+    shown_resources,
+    status_observations,
+    with_recorded_begin,
+)
+from ha_report.history.stop_causes import StopCauses
+from ha_report.history.time_bounds import is_later, is_same_or_later, last_of
+
+# What a new state of a node means for the resources that ran on it.
+_RESOURCE_STATE_BY_NODE_STATE = {
+    Membership.SHUT_DOWN: (State.STOPPED, PeriodCause.REQUEST),
+    Membership.LEFT: (State.STOPPED, None),
+    Membership.FENCED: (State.STOPPED, PeriodCause.LOST_NODE),
+    Membership.BOOTED: (State.STOPPED, PeriodCause.LOST_NODE),
+    Membership.LOST: (State.POSSIBLY_RUNNING, PeriodCause.LOST_NODE),
+    Membership.STARTING: (State.POSSIBLY_RUNNING, PeriodCause.LOST_NODE),  # without a stop before
+    Membership.UNKNOWN: (State.UNKNOWN, None),
+}
+
+
+class Removal(NamedTuple):
+    """The begin or the end of a time in which a resource was not configured."""
+
+    resource: str
+    span: Span
+    begins: bool
+
+
+StateEvidence = Observation | NodePeriod | Removal | ClusterStatus
+
+
+class PeriodRecorder:
+    """Begins, confirms and ends periods."""
+
+    def __init__(self, incident: Incident, times: LogTimes, causes: StopCauses) -> None:
+        self.periods: dict[str, dict[str, list[ResourcePeriod]]] = {}
+        self._incident = incident
+        self._times, self._causes, self._clones = times, causes, multi_node_resources(incident)
+        self._status_files = {snapshot.file for snapshot in incident.snapshots}
+        self._active: dict[str, dict[str, None]] = defaultdict(dict)  # node -> resources that may run there
+        self._failed_starts = unnoticed_failed_starts(incident)
+        self._removed: set[str] = set()
+        self._membership: dict[str, Membership] = {}
+
+    def add(self, evidence: StateEvidence) -> None:
+        """Add the next piece of evidence."""
+        if isinstance(evidence, Observation):
+            self._add_result(evidence)
+        elif isinstance(evidence, NodePeriod):
+            self._membership[evidence.node] = evidence.state
+            self._add_node(evidence)
+        elif isinstance(evidence, Removal):
+            self._add_removal(evidence)
+        else:
+            self._add_status(evidence)
+
+    def _last_period(self, resource: str, node: str) -> ResourcePeriod | None:
+        periods = self.periods.get(resource, {}).get(node)
+        return periods[-1] if periods else None
+
+    def _add_result(self, result: Observation) -> None:
+        before = self._last_period(result.resource, result.node)
+        if (
+            result.operation == "monitor"
+            and result.state == State.RUNNING
+            and before
+            and before.state in RUNNING_STATES
+        ):
+            result = result._replace(state=before.state)  # the last monitor of the old role can end after a promotion
+        self._observe(result)
+        if result.state in RUNNING_STATES and result.resource not in self._clones:
+            self._mark_other_nodes_unknown(result)
+
+    def _mark_other_nodes_unknown(self, result: Observation) -> None:
+        """Mark the resource as unknown on other nodes without a log: the cluster probably stopped it there first."""
+        time_us = result.time_us
+        if time_us is None:
+            return
+        for node, periods in self.periods[result.resource].items():
+            last = periods[-1]
+            if last.state not in RUNNING_STATES or is_same_or_later(last.confirmed_us, time_us):
+                continue
+            logged_us = self._times.covered_until(node, last.confirmed_us)
+            if not is_same_or_later(logged_us, time_us - COLLECTION_DURATION) and not self._times.covers(node, time_us):
+                self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
+
+    def _add_node(self, period: NodePeriod) -> None:
+        if period.state in _RESOURCE_STATE_BY_NODE_STATE:
+            state, cause = _RESOURCE_STATE_BY_NODE_STATE[period.state]
+            is_orderly = period.state in (Membership.SHUT_DOWN, Membership.LEFT)
+            if is_orderly and self._active[period.node] and left_resources_running(self._incident, period):
+                state, cause = State.POSSIBLY_RUNNING, None
+            for name in list(self._active[period.node]):
+                before = self.periods[name][period.node][-1]
+                is_exact = state != State.UNKNOWN and (period.state != Membership.STARTING or before.is_exact)
+                self._observe(
+                    Observation(
+                        period.begin_us, name, period.node, state, period.source, cause=cause, is_exact=is_exact
+                    )
+                )
+
+    def _add_removal(self, removal: Removal) -> None:
+        name, span = removal.resource, removal.span
+        if removal.begins:
+            self._removed.add(name)
+            time_us, state = span.begin_us, State.STOPPED
+        else:
+            self._removed.discard(name)
+            time_us, state = span.end_us, State.UNKNOWN
+        for node, periods in self.periods.get(name, {}).items():
+            if periods[-1].state not in RUNNING_STATES:
+                known_us = time_us if time_us < END_OF_TIME - 1 else None
+                self._observe(Observation(known_us, name, node, state, span.source, cause=PeriodCause.REQUEST))
+
+    def _add_status(self, status: ClusterStatus) -> None:
+        shown = shown_resources(status)
+        for name, instances in shown.items():
+            observations = list(status_observations(status, name, instances))
+            for observation in observations:
+                self._add_status_observation(status, observation)
+            if self._last_period(name, ANY_NODE) and all(observation.node != ANY_NODE for observation in observations):
+                del self.periods[name][ANY_NODE]
+                self._active[ANY_NODE].pop(name, None)
+        if not shown:
+            return
+        for node in status.node_states:
+            self._end_unlisted(status, node, shown)
+
+    def _end_unlisted(self, status: ClusterStatus, node: str, shown: Container[str]) -> None:
+        """End the periods of resources that a status no longer lists on a node; it lists all that are active."""
+        for name in list(self._active[node]):
+            unknown = Observation(status.time_us, name, node, State.UNKNOWN, status.source, is_exact=False)
+            if node not in status.unobserved_nodes and name not in shown:
+                self._add_status_observation(status, unknown)
+            elif node in status.unobserved_nodes and self.periods[name][node][-1].state in RUNNING_STATES:
+                self._add_status_observation(
+                    status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=PeriodCause.LOST_NODE)
+                )
+
+    def _add_status_observation(self, status: ClusterStatus, observation: Observation) -> None:
+        membership = self._membership.get(observation.node)
+        if observation.cause == PeriodCause.LOST_NODE and membership == Membership.BOOTED:
+            return  # the cluster does not know that the machine has rebooted
+        if observation.cause == PeriodCause.LOST_NODE and membership == Membership.CUT_OFF:
+            return  # the other side of a partition takes the node for lost, but its own log goes on
+        before = self._last_period(observation.resource, observation.node)
+        is_recent = before is not None and is_same_or_later(before.begin_us, status.order_us - NEW_MEMBERSHIP)
+        if observation.cause == PeriodCause.LOST_NODE and membership == Membership.FENCED and is_recent:
+            return  # it does not yet show the fencing
+        if before is not None and observation.cause == PeriodCause.FAILURE and self._is_found_stopped(before, status):
+            observation = observation._replace(state=State.STOPPED)
+        if before is not None and observation.state == State.STOPPED and self._is_on_reconnected_node(before, status):
+            observation = observation._replace(state=State.POSSIBLY_RUNNING)
+        if before is not None and before.state == observation.state:
+            is_lost = before.state == State.POSSIBLY_RUNNING and before.cause == PeriodCause.LOST_NODE
+            self._observe(observation._replace(role=before.role) if is_lost else observation)
+        elif before is None or not self._is_outdated(status, before, observation):
+            after_us = before.confirmed_us if before else None
+            self._observe(with_recorded_begin(status, observation, after_us))
+
+    def _is_on_reconnected_node(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
+        """Say whether a resource ran on a remote node that has just reconnected: it is shown as stopped until its probe."""
+        if last.node not in self.periods:
+            return False
+        connections = (periods[-1] for periods in self.periods[last.node].values())
+        started_us = last.begin_us if last.is_exact else None
+        since_us = last_of(status.order_us - ONE_GATHERING, started_us)
+        was_healthy = last.state in RUNNING_STATES or (last.state == State.POSSIBLY_RUNNING and last.cause is None)
+        return was_healthy and any(
+            each.operation == "start" and is_later(each.begin_us, since_us) for each in connections
+        )
+
+    def _is_found_stopped(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
+        """Say whether the failure that a status shows is a monitor that found nothing running, by the node's own log."""
+        if (last.state, last.operation, last.cause) != (State.STOPPED, "monitor", PeriodCause.FAILURE):
+            return False
+        logged_us = self._times.covered_until(last.node, last.begin_us)
+        return logged_us is not None and status.order_us - logged_us <= ONE_GATHERING
+
+    def _is_outdated(self, status: ClusterStatus, before: ResourcePeriod, observation: Observation) -> bool:
+        """Say whether a status does not yet show what a log has: results take a moment to reach the CIB."""
+        if status.time_us is None or not has_exact_begin(before) or before.state == State.UNKNOWN:
+            return False
+        if before.state == State.POSSIBLY_RUNNING and observation.state not in RUNNING_STATES:
+            return False
+        if before.operation and status.was_read_before(before.node, before.begin_us):
+            return True
+        if before.source is not None and before.source.file in self._status_files:
+            has_later_record = with_recorded_begin(status, observation, before.begin_us + ROUNDING).is_exact
+            is_from_other_file = before.source.file != status.snapshot.file
+            return is_from_other_file and status.time_us - before.begin_us <= STATUS_AGE and not has_later_record
+        if status.time_us - before.begin_us <= STATUS_AGE:
+            return True
+        is_logged = before.operation is not None and before.state != State.POSSIBLY_RUNNING
+        return status.is_cib and is_logged and self._times.covers(before.node, status.time_us)
+
+    def _observe(self, observation: Observation) -> None:
+        name, node = observation.resource, observation.node
+        failed_start = self._failed_starts.get((name, node))
+        if failed_start and observation.state in RUNNING_STATES and failed_start.covers(observation.time_us):
+            observation = observation._replace(state=State.STOPPED, role=None, cause=PeriodCause.FAILURE)
+        if observation.state == State.STOPPED and name in self._removed:
+            observation = observation._replace(state=State.NOT_CONFIGURED)
+        periods = self.periods.setdefault(name, {}).setdefault(node, [])
+        before = periods[-1] if periods else None
+        role = _role_after(before, observation)
+        if before is not None and before.state == observation.state and (role is None) == (before.role is None):
+            time_us = last_of(before.confirmed_us, observation.time_us) or None
+            periods[-1] = before._replace(role=role, confirmed_us=time_us, confirmed_by=observation.source)
+            return
+        time_us = observation.time_us
+        if before is not None:
+            if time_us and before.begin_us:
+                time_us = max(time_us, before.begin_us)
+            periods[-1:] = self._close_period(before, time_us, is_exact=observation.is_exact)
+        is_exact, source = observation.is_exact and time_us is not None, observation.source
+        cause = self._cause(before, observation)
+        periods.append(
+            ResourcePeriod(
+                resource=name,
+                node=node,
+                state=observation.state,
+                begin_us=time_us,
+                end_us=None,
+                role=role,
+                is_exact=is_exact,
+                cause=cause,
+                operation=observation.operation,
+                source=source,
+                confirmed_us=time_us,
+                confirmed_by=source,
+            )
+        )
+        if observation.state in POSSIBLY_ACTIVE_STATES:
+            self._active[node][name] = None
+        else:
+            self._active[node].pop(name, None)
+
+    def _close_period(self, period: ResourcePeriod, time_us: int | None, *, is_exact: bool) -> list[ResourcePeriod]:
+        """Return a period with its end; if the time of the change is not known, an unknown period follows."""
+        if (is_exact and time_us is not None) or period.confirmed_us is None or period.state == State.UNKNOWN:
+            return [period._replace(end_us=time_us)]
+        logged_us = self._times.covered_until(period.node, period.confirmed_us)
+        end_us = min(last_of(period.confirmed_us, logged_us), time_us or END_OF_TIME)
+        closed = period._replace(end_us=end_us)
+        if end_us == time_us:
+            return [closed]
+        return [closed, ResourcePeriod(period.resource, period.node, State.UNKNOWN, end_us, time_us)]
+
+    def _cause(self, before: ResourcePeriod | None, observation: Observation) -> PeriodCause | None:
+        if before is not None and before.state == State.POSSIBLY_RUNNING and observation.state in INACTIVE_STATES:
+            return before.cause or observation.cause
+        if observation.cause is not None or observation.operation is None:
+            return observation.cause
+        if observation.operation in ("start", "promote", "migrate_from"):
+            return PeriodCause.PLACEMENT
+        if observation.operation == "monitor":
+            if before is not None and before.state in RUNNING_STATES and observation.state not in RUNNING_STATES:
+                return PeriodCause.FAILURE
+            return None
+        if observation.time_us is None:
+            return None
+        since_us = before.begin_us if before else None
+        return self._causes.cause_of_stop(observation.resource, observation.node, since_us, observation.time_us)
+
+
+def _role_after(before: ResourcePeriod | None, observation: Observation) -> str | None:
+    """Return the role after an observation; a resource keeps its role while it may have survived a failure."""
+    old_role = before.role if before is not None else None
+    if observation.state == State.POSSIBLY_RUNNING:
+        if observation.cause == PeriodCause.FAILURE:
+            return old_role
+        return observation.role
+    if observation.state == State.RUNNING and not observation.role:
+        if old_role == "Promoted":
+            return "Unpromoted"
+        return old_role or "Started"
+    return observation.role

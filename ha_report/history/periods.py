@@ -1,0 +1,140 @@
+"""Turns all observations into the periods of each resource on each node, in one pass; the latest evidence wins.
+
+A failed operation and a lost node leave a resource possibly running.  A log or a status that was not given proves nothing.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from operator import itemgetter
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import END_OF_TIME, has_time
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.nodes.departures import Departure, departures
+from ha_report.cluster.nodes.signs_of_life import last_sign_of_life, silent_since
+from ha_report.cluster.time_order import known_times, with_times
+from ha_report.cluster.time_tolerances import CLOCK_SKEW
+from ha_report.history.dc_and_modes import node_mode_spans
+from ha_report.history.disabled_periods import REMOVED, disabled_or_removed_spans
+from ha_report.history.log_times import LogTimes
+from ha_report.history.model import Membership, NodePeriod, Observation, ResourcePeriod, Span
+from ha_report.history.nodes import node_periods
+from ha_report.history.period_recorder import PeriodRecorder, Removal, StateEvidence
+from ha_report.history.results import result_observations
+from ha_report.history.statuses import recorded_on_lost_nodes, recorded_operation_times, statuses
+from ha_report.history.stop_causes import StopCauses
+from ha_report.history.time_bounds import is_later
+
+
+class History(NamedTuple):
+    """The states of all resources and nodes over time."""
+
+    periods: Mapping[str, Mapping[str, Sequence[ResourcePeriod]]]  # resource -> node -> in order of time
+    nodes: Mapping[str, Sequence[NodePeriod]]
+    modes: Mapping[str, Sequence[Span]]  # when each node was in standby or maintenance mode
+    disabled_spans: Mapping[str, Sequence[Span]]  # when each resource was disabled or removed
+    results: Sequence[Observation]  # of operations, in order of time
+    times: LogTimes
+
+    def last(self, resource: str) -> dict[str, ResourcePeriod]:
+        """Return the state of a resource on each node at the end of the files."""
+        return {node: periods[-1] for node, periods in self.periods.get(resource, {}).items()}
+
+    def disabled_or_removed(self, resource: str) -> str | None:
+        """Return "disabled" or "removed" for a resource that is not meant to run at the end of the files."""
+        spans = self.disabled_spans.get(resource)
+        return spans[-1].what if spans and spans[-1].lasts else None
+
+
+@per_incident
+def history_of(incident: Incident) -> History:
+    """Return the history of an incident."""
+    times = LogTimes(incident)
+    results = result_observations(incident, times)
+    results += _results_only_in_cib(incident, results, times)
+    nodes, node_modes, unwanted = (
+        node_periods(incident, times),
+        node_mode_spans(incident),
+        disabled_or_removed_spans(incident, results),
+    )
+    recorder = PeriodRecorder(incident, times, StopCauses(incident, unwanted, node_modes))
+    for _, _, evidence in sorted(_timed_evidence(incident, results, nodes, unwanted), key=itemgetter(0, 1)):
+        recorder.add(evidence)
+    timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
+    return History(recorder.periods, nodes, modes=node_modes, disabled_spans=unwanted, results=timed, times=times)
+
+
+def _results_only_in_cib(incident: Incident, results: Sequence[Observation], times: LogTimes) -> list[Observation]:
+    """Return the operations of lost nodes that a CIB records, and that are later than all that the logs show."""
+    recorded = {
+        (observation.resource, observation.node, observation.time_us): observation
+        for status in statuses(incident)
+        for time_us, observation in with_times(recorded_on_lost_nodes(status))
+        if not times.covers(observation.node, time_us)
+    }
+    if not recorded:
+        return []
+    logged = grouped(results, lambda result: (result.resource, result.node))
+    latest = {key: max(known_times(key_results), default=0) for key, key_results in logged.items()}
+    return [
+        observation
+        for observation in recorded.values()
+        if is_later(
+            recorded_operation_times(incident)[observation.source].earliest_us,
+            latest.get((observation.resource, observation.node), 0) + CLOCK_SKEW,
+        )
+    ]
+
+
+def _timed_evidence(
+    incident: Incident,
+    results: Sequence[Observation],
+    nodes: Mapping[str, Sequence[NodePeriod]],
+    unwanted: Mapping[str, Sequence[Span]],
+) -> Iterator[tuple[int, int, StateEvidence]]:
+    """Yield all evidence with its time and its order within an instant; a line without a time precedes the last status."""
+    all_statuses = statuses(incident)
+    last_us = max((status.order_us for status in all_statuses if not status.is_cib), default=END_OF_TIME)
+    status_times = {status.snapshot.file: status.order_us for status in reversed(all_statuses)}  # for undated results
+    for result in results:
+        time_us = result.time_us
+        if not time_us and result.source:
+            time_us = status_times.get(result.source.file)
+        yield time_us or last_us, 0, result
+    for begin_us, period in _node_changes(incident, nodes):
+        yield begin_us, 1, period._replace(begin_us=begin_us)
+    for name, spans in unwanted.items():
+        for span in (span for span in spans if span.what == REMOVED):
+            yield span.begin_us, 2, Removal(name, span, begins=True)
+            if not span.lasts:
+                yield span.end_us, -1, Removal(name, span, begins=False)
+    yield from ((status.order_us, 3, status) for status in all_statuses)
+
+
+def _node_changes(incident: Incident, nodes: Mapping[str, Sequence[NodePeriod]]) -> Iterator[tuple[int, NodePeriod]]:
+    """Yield each period of a node that has an exact begin, with the time from which it affects the node's resources."""
+    lost = {
+        (departure.node, departure.time_us): departure
+        for departure in departures(incident)
+        if departure.kind in ("lost", "fenced")
+    }
+    for periods in nodes.values():
+        for before, period in zip([None, *periods], periods, strict=False):
+            if not (period.is_exact and period.begin_us):
+                continue
+            if departure := lost.get((period.node, period.begin_us)):
+                yield _stopped_answering_us(incident, departure), period
+            elif before and before.end_us and period.state == Membership.BOOTED:
+                # What ran on a machine that nobody saw go down ended with its log, which may be hours before the boot.
+                yield before.end_us, period
+            else:
+                yield period.begin_us, period
+
+
+def _stopped_answering_us(incident: Incident, departure: Departure) -> int:
+    """Return from when the services of a lost node count as down: it was silent long before the cluster declared it lost."""
+    last = last_sign_of_life(incident, departure.node, departure.time_us)
+    silent_us = silent_since(incident, departure)
+    if last and has_time(last):
+        silent_us = max(silent_us, last.time_us + 1)
+    return min(silent_us, departure.time_us)

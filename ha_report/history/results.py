@@ -1,0 +1,229 @@
+"""Turns operation results into observations of resource state: from the node's log, the DC's log and failure records.
+
+Source: `pcmk__execute_graph()` of lib/pacemaker/pcmk_graph_consumer.c: a transition ends when no requested action is pending.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import any_between, distinct_events, events_of
+from ha_report.cluster.model.core import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source, base_name
+from ha_report.cluster.nodes.ended_units import unit_exits_found_by_monitors
+from ha_report.cluster.operations.old_records import may_be_recovered
+from ha_report.cluster.operations.return_codes import NO_RESULT_YET
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
+from ha_report.history.log_times import LogTimes
+from ha_report.history.model import Observation, PeriodCause, State
+from ha_report.times import microseconds
+
+STATE_AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
+    "start": (State.RUNNING, "Started"),
+    "migrate_from": (State.RUNNING, "Started"),
+    "promote": (State.PROMOTED, "Promoted"),
+    "demote": (State.RUNNING, "Unpromoted"),
+    "stop": (State.STOPPED, None),
+    "migrate_to": (State.POSSIBLY_RUNNING, None),  # a separate stop follows
+    "monitor": (State.RUNNING, None),
+}
+_STATE_BY_MONITOR_RC: dict[int | None, tuple[State, str | None]] = {
+    OcfRc.NOT_RUNNING: (State.STOPPED, None),
+    OcfRc.NOT_INSTALLED: (State.STOPPED, None),
+    OcfRc.RUNNING_PROMOTED: (State.PROMOTED, "Promoted"),
+    OcfRc.DEGRADED: (State.RUNNING, None),
+    OcfRc.DEGRADED_PROMOTED: (State.PROMOTED, "Promoted"),
+}
+_REQUESTS_PROVING_SUCCESS: dict[str | None, tuple[str, ...]] = {
+    "start": ("monitor", "promote"),
+    "promote": ("monitor",),
+    "migrate_from": ("monitor",),
+    "stop": ("start",),
+}
+_STATE_OPERATIONS = frozenset({*STATE_AFTER_SUCCESS, "asyncmon"})
+_STOPPING_OPERATIONS = ("stop", "demote", "migrate_to")
+_WAIT_ENDING_KINDS = ("transition-ended", "action-failed", "action-lost", "fail-count", "node-state")
+_NODE_LOST = "node lost"  # the status of a request whose node was lost before it answered
+_FINISHED_TRANSITION = ("Complete", "Stopped")  # how a transition ends in which every requested action has a result
+
+
+def result_observations(incident: Incident, times: LogTimes) -> list[Observation]:
+    """Return what the results of operations show; a node's own log comes first, and other reports fill its gaps."""
+    node_results = [event for event in distinct_events(events_of(incident, "operation-result")) if _is_result(event)]
+    logged = _LoggedResults(node_results)
+    confirmed = [event for event in _results_from_dc_log(incident) if _fills_gap(event, times, logged)]
+    return [
+        *(_observation_of_event(event, *times.time_of(event)) for event in (*node_results, *confirmed)),
+        *(_observation_of_unit_end(times, *ended) for ended in unit_exits_found_by_monitors(incident, node_results)),
+        *(
+            _observation_of_record(incident, failed)
+            for failed in incident.failed_operations
+            if _adds_information(failed, logged)
+        ),
+    ]
+
+
+def _fills_gap(event: Event, times: LogTimes, logged: "_LoggedResults") -> bool:
+    """Say whether the DC's line about an operation shows what the log of its node does not."""
+    if event.status == _NODE_LOST:
+        return not logged.has_answer(event)
+    if event.node is None or times.covers(event.node, event.time_us):
+        return False
+    return _is_result(event) and not logged.has_result(event)
+
+
+def _is_result(result: Event | FailedOperation) -> bool:
+    """Say whether this is a finished operation that reveals its resource's state; a notification does not."""
+    has_ended = result.rc not in NO_RESULT_YET and result.status not in (CANCELLED, PENDING)
+    return bool(result.resource and result.node) and has_ended and result.operation in _STATE_OPERATIONS
+
+
+def _state_after(operation: str | None, rc: int | None) -> tuple[State, str | None, PeriodCause | None]:
+    """Return state, role and cause after a result."""
+    if operation == "monitor" and rc in _STATE_BY_MONITOR_RC:
+        return *_STATE_BY_MONITOR_RC[rc], None
+    if rc == OcfRc.OK and operation in STATE_AFTER_SUCCESS:
+        return *STATE_AFTER_SUCCESS[operation], None
+    return State.POSSIBLY_RUNNING, None, PeriodCause.FAILURE
+
+
+def _observation_of_event(event: Event, time_us: int | None, is_exact: bool) -> Observation:
+    if event.kind == "action-requested" and event.rc is None:  # it has no answer
+        operation = None
+        state, role, cause = State.POSSIBLY_RUNNING, None, None
+    else:
+        operation = event.operation
+        state, role, cause = _state_after(operation, event.rc)
+    name, source = event.base_resource, Source(event.file, event.line)
+    return Observation(
+        time_us=time_us,
+        resource=name,
+        node=event.node or "",
+        state=state,
+        source=source,
+        operation=operation,
+        role=role,
+        cause=cause,
+        is_exact=is_exact,
+        is_logged=True,
+    )
+
+
+def _observation_of_unit_end(times: LogTimes, monitor: Event, end: Event, end_us: int) -> Observation:
+    """Return what a failed monitor shows, at the time at which systemd had seen the unit end."""
+    earlier = monitor._replace(time_us=end_us)
+    return _observation_of_event(earlier, *times.time_of(earlier))._replace(source=Source(end.file, end.line))
+
+
+def _observation_of_record(incident: Incident, failed: FailedOperation) -> Observation:
+    state, role, _ = _state_after(failed.operation, failed.rc)
+    if may_be_recovered(incident, failed):
+        state = State.POSSIBLY_RUNNING
+    return Observation(
+        time_us=None if failed.time is None else microseconds(failed.time),
+        resource=base_name(failed.resource),
+        node=failed.node or "",
+        state=state,
+        source=next(iter(failed.sources), None),
+        operation=failed.operation,
+        role=role,
+        cause=PeriodCause.FAILURE,
+    )
+
+
+class _LoggedResults:
+    """The results in the nodes' own logs."""
+
+    def __init__(self, results: Sequence[Event]) -> None:
+        self.sources = {Source(event.file, event.line) for event in results}
+        self.resource_node_pairs = {(event.base_resource, event.node) for event in results}
+        self._times: dict[tuple[object, ...], list[int]] = defaultdict(list)
+        self._untimed: set[tuple[object, ...]] = set()
+        self._failures: dict[tuple[object, ...], list[int]] = defaultdict(list)
+        for event in results:
+            if event.rc != OcfRc.OK and event.time_us:
+                self._failures[event.base_resource, event.node, event.operation].append(event.time_us)
+            for call in {None, event.call}:
+                if event.time_us is None:
+                    self._untimed.add(self._key(event, call))
+                else:
+                    self._times[self._key(event, call)].append(event.time_us)
+
+    def has_result(self, event: Event) -> bool:
+        """Say whether the node's own log has the result that another line reports."""
+        return self._is_near(event, None, LARGE_CLOCK_SKEW) or (
+            event.call is not None and self._is_near(event, event.call, MAX_ZONE_OFFSET)
+        )
+
+    def has_answer(self, request: Event) -> bool:
+        """Say whether the node's own log has a result soon after a request."""
+        return self._has_within(request, None, before_us=CLOCK_SKEW, after_us=LARGE_CLOCK_SKEW)
+
+    def has_failure_in_same_second(self, failed: FailedOperation) -> bool:
+        """Say whether the node's own log has a failure of that operation in the second that a record gives."""
+        times = self._failures.get((base_name(failed.resource), failed.node, failed.operation), [])
+        time_us = failed.time and microseconds(failed.time)
+        return bool(time_us and any_between(times, time_us, time_us + ROUNDING - 1))
+
+    def _is_near(self, event: Event, call: int | None, tolerance_us: int) -> bool:
+        return self._has_within(event, call, before_us=tolerance_us, after_us=tolerance_us)
+
+    def _has_within(self, event: Event, call: int | None, *, before_us: int, after_us: int) -> bool:
+        """Say whether a result was logged around an event; an event without a time may be about any such result."""
+        key, time_us = self._key(event, call), event.time_us
+        if time_us is None:
+            return key in self._untimed or key in self._times
+        return any_between(self._times.get(key, []), time_us - before_us, time_us + after_us)
+
+    @staticmethod
+    def _key(event: Event, call: int | None) -> tuple[object, ...]:
+        return event.base_resource, event.node, event.operation, call
+
+
+def _adds_information(failed: FailedOperation, logged: _LoggedResults) -> bool:
+    """Say whether a failure is missing from the node's own log; without call and time it may be an old one."""
+    if not _is_result(failed) or not logged.sources.isdisjoint(failed.sources):
+        return False
+    if logged.has_failure_in_same_second(failed):  # the log's time is more precise
+        return False
+    is_dated = failed.time is not None and failed.call is not None
+    return is_dated or (base_name(failed.resource), failed.node) not in logged.resource_node_pairs
+
+
+def _results_from_dc_log(incident: Incident) -> Iterator[Event]:
+    """Yield the results that the DC logged, and those that follow from its requests: syslog has only the requests."""
+    pending: dict[tuple[str | None, str, str | None], Event] = {}
+    for event in distinct_events(events_of(incident, "action-requested", "action-confirmed", *_WAIT_ENDING_KINDS)):
+        action = event.writer, event.base_resource, event.node
+        if event.kind == "action-requested":
+            before = None if event.operation == "notify" else pending.pop(action, None)
+            if before is not None and event.operation in _REQUESTS_PROVING_SUCCESS.get(before.operation, ()):
+                yield _as_success(before, event)
+            if event.operation in STATE_AFTER_SUCCESS and event.operation != "monitor":
+                pending[action] = event
+        elif event.kind == "action-confirmed":
+            if action in pending and pending[action].operation == event.operation:
+                del pending[action]
+            yield event
+        elif event.kind != "node-state" or event.value in ("lost", "dead"):
+            ended = [pending.pop(key) for key in list(pending) if _ends_wait_for(event, key)]
+            if event.kind == "transition-ended" and event.status in _FINISHED_TRANSITION:
+                yield from (_as_success(request, event) for request in ended)
+            elif event.kind == "node-state":  # it may have been carried out before the node was lost
+                starts = (request for request in ended if request.operation == "start" and _is_result(request))
+                yield from (request._replace(status=_NODE_LOST) for request in starts)
+    # A request without a result may still be under way.
+    yield from (request for request in pending.values() if request.operation not in _STOPPING_OPERATIONS)
+
+
+def _ends_wait_for(event: Event, action: tuple[str | None, str, str | None]) -> bool:
+    """Say whether the DC no longer waits for an action after `event`."""
+    writer, resource, node = action
+    if event.kind == "transition-ended":
+        return writer == event.writer
+    return event.node in (node, None) and base_name(event.resource or resource) == resource
+
+
+def _as_success(request: Event, proof: Event) -> Event:
+    """Return a successful result for a request; a stop is dated by the request, and a start by its `proof`."""
+    time_us = request.time_us if request.operation in _STOPPING_OPERATIONS else proof.time_us
+    return request._replace(rc=OcfRc.OK.value, time_us=time_us)

@@ -1,0 +1,184 @@
+"""Finds where and when each resource ran, when it moved, and when it ran on two nodes at once."""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from itertools import groupby, pairwise
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.nodes.partitions import Partition
+from ha_report.cluster.time_tolerances import ROUNDING, STOP_AFTER_FAILURE
+from ha_report.history.model import (
+    ANY_NODE,
+    RUNNING_STATES,
+    PeriodCause,
+    ResourcePeriod,
+    State,
+    TimedResourcePeriod,
+    has_begin,
+    has_exact_begin,
+)
+from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import is_later
+from ha_report.times import utc
+
+
+class RunInterval(NamedTuple):
+    """An interval in which a resource ran on one node in one role."""
+
+    resource: str
+    node: str
+    role: str  # "Started", "Promoted", "Unpromoted"
+    begin_us: int
+    end_us: int | None  # None: it still ran there at the end of the files
+    source: Source  # the line that shows its start
+    first: ResourcePeriod
+    after: ResourcePeriod | None  # the period that ended it
+
+    @property
+    def begin(self) -> datetime | None:
+        """Return when it began."""
+        return utc(self.begin_us)
+
+    @property
+    def end(self) -> datetime | None:
+        """Return when it ended; None if it had not."""
+        return utc(self.end_us)
+
+    @property
+    def has_exact_end(self) -> bool:
+        """Whether a line shows when it ended."""
+        return self.after is not None and self.after.is_exact
+
+
+@per_incident
+def all_run_intervals(incident: Incident) -> tuple[RunInterval, ...]:
+    """Return where resources ran, in order of time."""
+    intervals = (
+        interval for resource_intervals in _intervals_by_resource(incident).values() for interval in resource_intervals
+    )
+    return tuple(sorted(intervals, key=lambda interval: (interval.begin_us, interval.resource, interval.node)))
+
+
+def run_intervals_of(incident: Incident, resource: str) -> list[RunInterval]:
+    """Return where a resource ran, in order of time."""
+    return _intervals_by_resource(incident).get(resource, [])
+
+
+@per_incident
+def _intervals_by_resource(incident: Incident) -> dict[str, list[RunInterval]]:
+    return {
+        name: sorted(
+            (
+                interval
+                for node, periods in by_node.items()
+                if node != ANY_NODE
+                for interval in _intervals_on_node(periods)
+            ),
+            key=lambda interval: interval.begin_us,
+        )
+        for name, by_node in history_of(incident).periods.items()
+    }
+
+
+def _intervals_on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:
+    """Yield the intervals on one node; a failure does not end an interval, but the stop after it does."""
+    runs = [list(run) for _, run in groupby(periods, key=lambda period: period.role)]
+    for run, following in zip(runs, [*runs[1:], None], strict=True):
+        first = run[0]
+        after = following[0] if following else None
+        if first.role and first.begin_us is not None and first.source is not None:
+            end_us = None
+            if after is not None:
+                end_us = run[-1].end_us or run[-1].confirmed_us or first.begin_us
+            yield RunInterval(
+                first.resource,
+                first.node,
+                first.role,
+                first.begin_us,
+                end_us=end_us,
+                source=first.source,
+                first=first,
+                after=after,
+            )
+
+
+def next_start(incident: Incident, resource: str, node: str | None, time_us: int) -> TimedResourcePeriod | None:
+    """Return the first period after `time_us` that began with a successful start on `node`."""
+    starts = _successful_starts(incident, resource, node)
+    first = bisect_right(starts, time_us, key=lambda period: period.begin_us)
+    return starts[first] if first < len(starts) else None
+
+
+@per_incident
+def _successful_starts(incident: Incident, resource: str, node: str | None) -> list[TimedResourcePeriod]:
+    periods = history_of(incident).periods.get(resource, {}).get(node or ANY_NODE, ())
+    return [
+        period
+        for period in periods
+        if period.operation == "start" and period.state in RUNNING_STATES and has_begin(period)
+    ]
+
+
+def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInterval]]:
+    """Return the intervals before and after each move of a resource; a clone does not move."""
+    if resource in multi_node_resources(incident):
+        return []
+    intervals = run_intervals_of(incident, resource)
+    return [
+        (before, after)
+        for before, after in pairwise(intervals)
+        if before.node != after.node and before.end_us is not None and before.end_us <= after.begin_us
+    ]
+
+
+@per_incident
+def concurrent_runs(incident: Incident) -> tuple[tuple[RunInterval, RunInterval], ...]:
+    """Return the pairs of intervals in which a service ran on two nodes at once, in order; clones are left out."""
+    cloned = multi_node_resources(incident)
+    service_intervals = [
+        intervals
+        for name, intervals in _intervals_by_resource(incident).items()
+        if name not in cloned and is_user_service(incident, name)
+    ]
+    return tuple(
+        sorted((pair for intervals in service_intervals for pair in _overlapping(intervals)), key=_overlap_begin_us)
+    )
+
+
+def _overlap_begin_us(pair: tuple[RunInterval, RunInterval]) -> int:
+    return pair[1].begin_us
+
+
+def _overlapping(intervals: list[RunInterval]) -> Iterator[tuple[RunInterval, RunInterval]]:
+    """Yield the pairs of `intervals` in which the second began elsewhere before the first had ended, by exact times."""
+    open_intervals: list[RunInterval] = []
+    for interval in intervals:
+        open_intervals = [earlier for earlier in open_intervals if (earlier.end_us or END_OF_TIME) > interval.begin_us]
+        if interval.first.is_exact:
+            yield from ((earlier, interval) for earlier in open_intervals if earlier.node != interval.node)
+        if interval.after is None or interval.has_exact_end:
+            open_intervals.append(interval)
+
+
+def concurrent_runs_during(incident: Incident, partition: Partition) -> tuple[tuple[RunInterval, RunInterval], ...]:
+    """Return what ran on both sides of a partition."""
+    pairs = concurrent_runs(incident)
+    first = bisect_left(pairs, partition.begin_us - ROUNDING, key=_overlap_begin_us)
+    return pairs[first : bisect_right(pairs, partition.end_us or END_OF_TIME, key=_overlap_begin_us)]
+
+
+def possibly_running_periods(incident: Incident) -> Iterator[TimedResourcePeriod]:
+    """Yield the periods after a failed operation in which a resource possibly ran, except very short ones."""
+    for by_node in history_of(incident).periods.values():
+        for periods in by_node.values():
+            for period, after in zip(periods, [*periods[1:], None], strict=True):
+                is_uncertain = period.state == State.POSSIBLY_RUNNING and period.cause == PeriodCause.FAILURE
+                if not is_uncertain or not has_exact_begin(period):
+                    continue
+                if after is None or (after.is_exact and is_later(period.end_us, period.begin_us + STOP_AFTER_FAILURE)):
+                    yield period

@@ -1,0 +1,337 @@
+"""The state of the cluster's services at the end of the files: what is down and since when, and what recovered."""
+
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from collections.abc import Iterable
+from typing import Literal, NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import (
+    TRUE,
+    agent_of,
+    group_of,
+    is_user_service,
+    multi_node_resources,
+    properties_of,
+    resource_of,
+)
+from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
+from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
+from ha_report.history.degraded_and_flapping import Degraded, Flapping, degraded_clones, flapping_services
+from ha_report.history.disabled_periods import DISABLED
+from ha_report.history.downtime import DOWN, UNSURE, Downtime, downtime, gaps_of
+from ha_report.history.drbd_health import blocked_devices, degraded_devices
+from ha_report.history.final_status import Members, last_status, members_of
+from ha_report.history.hidden_resources import hidden_resources
+from ha_report.history.last_state import current_away_periods, is_down_now, promoted_nowhere, resource_location
+from ha_report.history.log_times import merge_spans
+from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause
+from ha_report.history.periods import history_of
+from ha_report.history.run_intervals import concurrent_runs
+from ha_report.history.statuses import statuses
+from ha_report.history.time_bounds import first_of
+from ha_report.times import microseconds
+
+# "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
+# shows what ran before.
+OutageKind = Literal["down", "runs twice", "not promoted", "not monitored", "unsure"]
+
+
+class Outage(NamedTuple):
+    """A service that does not run as it should at the end of the files."""
+
+    name: str  # of a resource, or of the group whose members all have the same trouble
+    trouble: OutageKind
+    since_us: int | None
+    failed_us: int | None  # its first failure, where the files do not show that it ran before
+    cause: PeriodCause | None = None
+    group: str | None = None  # the group that contains the resource, and so is out of service, too
+
+
+class Recovery(NamedTuple):
+    """A service that ran nowhere for some time and runs again."""
+
+    name: str
+    longest_us: int
+    is_requested: bool = False  # all its stops were requested: by a standby, a move or a shutdown
+
+
+class ServiceState(NamedTuple):
+    """The state of the cluster's services at the end of the files."""
+
+    time_us: int | None
+    has_status: bool  # a status or a CIB shows it; otherwise it follows from logs
+    members: Members
+    resources: int  # a clone counts as one
+    resources_running: int
+    outages: tuple[Outage, ...]  # the most severe first
+    disabled: tuple[str, ...]  # resources that target-role keeps stopped
+    recoveries: tuple[Recovery, ...]  # the longest first
+    hidden: int = 0  # resource instances that do not run, are not disabled, and are not named by the status
+    fence_devices_down: tuple[str, ...] = ()
+    resources_unknown: int = 0  # the number of resources whose state the files do not show
+    degraded: tuple[Degraded, ...] = ()
+    flapping: tuple[Flapping, ...] = ()
+    is_cut_off: bool = False  # no status is whole, so more may be down
+    in_maintenance: tuple[str, ...] = ()  # the nodes in maintenance mode
+    stopped_as_configured: tuple[str, ...] = ()  # by a schedule, or for a ticket that another site holds
+    is_fencing_down: bool = False  # each fence device has failed and is down
+    confirmed_us: int | None = None  # by the newest status, or by a later change; None if no status states its time
+    drbd_blocked: tuple[str, ...] = ()  # the DRBD resources whose Primary cannot write
+    drbd_degraded: tuple[str, ...] = ()  # the others that are not healthy
+
+    @property
+    def has_trouble(self) -> bool:
+        """Whether a service or a node is not as it should be."""
+        return bool(
+            self.outages
+            or self.members.down
+            or self.members.is_split
+            or self.degraded
+            or self.flapping
+            or self.drbd_blocked
+        )
+
+
+def service_state(incident: Incident, as_configured: frozenset[str] = frozenset()) -> ServiceState:
+    """Return the state of all services at the end of the files; fence devices are counted, but are not services.
+
+    `as_configured` are resources that are stopped by design.  Outputs get them through `present_state` of placement/.
+    """
+    history = history_of(incident)
+    names = {base_name(instance.id) for instance in incident.resources} | down_resources(incident)
+    is_down = {name: is_down_now(incident, name) for name in sorted(names)}
+    stopped = [name for name in is_down if is_down[name]]
+    running = {name for name in names if is_down[name] is False}
+    hidden = hidden_resources(incident)
+    return ServiceState(
+        time_us=incident.window_us[1],
+        confirmed_us=_confirmed_us(incident),
+        has_status=bool(statuses(incident)) or any(snapshot.format != "cib" for snapshot in incident.snapshots),
+        members=members_of(incident),
+        resources=len(names),
+        resources_running=len(
+            running
+            - {*_unmonitored_resources(incident), *_promoted_but_failed(incident), *_unpromoted_resources(incident)}
+        ),
+        outages=_outages(incident, as_configured),
+        stopped_as_configured=tuple(_collapse_groups(incident, (name for name in stopped if name in as_configured))),
+        is_fencing_down=_is_fencing_down(incident, stopped),
+        disabled=tuple(
+            _collapse_groups(incident, (name for name in stopped if history.disabled_or_removed(name) == DISABLED))
+        ),
+        recoveries=_recoveries(incident),
+        hidden=max(hidden.missing - hidden.disabled, 0) if hidden else 0,
+        fence_devices_down=tuple(name for name in stopped if is_fence_device_down(incident, name)),
+        resources_unknown=len(names) - len(stopped) - len(running),
+        degraded=degraded_clones(incident),
+        flapping=flapping_services(incident),
+        is_cut_off=_is_status_incomplete(incident),
+        drbd_blocked=blocked_devices(incident),
+        drbd_degraded=degraded_devices(incident),
+        in_maintenance=_maintenance_nodes(incident),
+    )
+
+
+@per_incident
+def down_resources(incident: Incident) -> frozenset[str]:
+    """Return the services that are meant to run, and are down at the end or were last seen in trouble."""
+    history = history_of(incident)
+    failed = failed_by_resource(incident).keys()
+    names = {base_name(instance.id) for instance in incident.resources} | failed
+    wanted = (name for name in names if is_user_service(incident, name) and history.disabled_or_removed(name) is None)
+    return frozenset(
+        name
+        for name in wanted
+        if (is_down := is_down_now(incident, name))
+        or (
+            is_down is None
+            and (name in failed or _was_ever_active(incident, name))
+            and not _is_on_maintenance_node(incident, name)
+        )
+    )
+
+
+def _is_status_incomplete(incident: Incident) -> bool:
+    """Return whether the last status is truncated, or all statuses are excerpts without the resources."""
+    status = last_status(incident)
+    if status is not None and status.snapshot.is_cut_off:
+        return True
+    return bool(incident.snapshots) and all(snapshot.lacks_resources for snapshot in incident.snapshots)
+
+
+def _confirmed_us(incident: Incident) -> int | None:
+    """Return the time of the newest status, or of the last change of a resource or node that the logs show after it."""
+    status_times = [status.time_us for status in statuses(incident) if not status.is_cib]
+    if not status_times or None in status_times:
+        return None
+    history = history_of(incident)
+    changes = [period.begin_us for name in history.periods for period in history.last(name).values()]
+    changes += [periods[-1].begin_us for periods in history.nodes.values() if periods]
+    changes += [spans[-1].begin_us for spans in history.modes.values() if spans]
+    return max(filter(None, [*status_times, *changes]), default=None)
+
+
+def _maintenance_nodes(incident: Incident) -> tuple[str, ...]:
+    return tuple(node.name for node in incident.nodes if node.is_in_maintenance)
+
+
+def _is_on_maintenance_node(incident: Incident, name: str) -> bool:
+    """Say whether a resource was last seen running without a failure, on a node that is in maintenance mode now."""
+    unsure = [period for period in history_of(incident).last(name).values() if period.state in POSSIBLY_ACTIVE_STATES]
+    return bool(unsure) and all(
+        period.role and period.cause is None and period.node in _maintenance_nodes(incident) for period in unsure
+    )
+
+
+def _was_ever_active(incident: Incident, name: str) -> bool:
+    """Say whether a resource ever ran or was stopped; a probe that did not find it does not count."""
+    periods_by_node = history_of(incident).periods.get(name, {}).values()
+    return any(
+        period.state in POSSIBLY_ACTIVE_STATES or period.operation != "monitor"
+        for periods in periods_by_node
+        for period in periods
+    )
+
+
+@per_incident
+def impaired_resources(incident: Incident) -> frozenset[str]:
+    """Return the resources that are not known to run, and those that run but have no healthy promoted instance."""
+    return down_resources(incident) | {*_unpromoted_resources(incident), *_promoted_but_failed(incident)}
+
+
+def is_fence_device_down(incident: Incident, name: str) -> bool:
+    """Return whether a resource is a fence device that should run, and does not."""
+    is_connection = agent_of(incident, name) == "ocf:pacemaker:remote"
+    should_run = not (
+        is_user_service(incident, name) or is_connection or history_of(incident).disabled_or_removed(name)
+    )
+    return should_run and is_down_now(incident, name) is True
+
+
+def _is_fencing_down(incident: Incident, stopped: list[str]) -> bool:
+    failed = {name for name in stopped if name in failed_by_resource(incident) and is_fence_device_down(incident, name)}
+    return bool(failed) and failed.issuperset(fence_devices(incident)) and not fences_by_watchdog(incident)
+
+
+def _outages(incident: Incident, as_configured: frozenset[str]) -> tuple[Outage, ...]:
+    """Return the outages, the most severe first, then by time."""
+    troubles: dict[OutageKind, list[str]] = {
+        "down": [name for name in down_resources(incident) if is_down_now(incident, name)],
+        "runs twice": _running_twice(incident),
+        "not promoted": _unpromoted_resources(incident),
+        "not monitored": _unmonitored_resources(incident),
+        "unsure": [
+            *(name for name in down_resources(incident) if is_down_now(incident, name) is None),
+            *_promoted_but_failed(incident),
+        ],
+    }
+    ordered: list[Outage] = []
+    for trouble, names in troubles.items():
+        services = _collapse_groups(incident, sorted(set(names) - as_configured))
+        outages = (_service_outage(incident, name, trouble, members) for name, members in services.items())
+        ordered += sorted(outages, key=lambda outage: END_OF_TIME if outage.since_us is None else outage.since_us)
+    return tuple(ordered)
+
+
+def _running_twice(incident: Incident) -> list[str]:
+    """Return the resources that run on several nodes, though the configuration shows that they are not clones."""
+    names = {base_name(instance.id) for instance in incident.resources} - multi_node_resources(incident)
+    return [
+        name
+        for name in names
+        if resource_of(incident, name)
+        and is_user_service(incident, name)
+        and len(resource_location(incident, name).running) > 1
+    ]
+
+
+def _unmonitored_resources(incident: Incident) -> list[str]:
+    """Return the resources that the status shows as running, where maintenance mode has stopped all monitors."""
+    if properties_of(incident).get("maintenance-mode", "").lower() not in TRUE:
+        return []
+    return [
+        name
+        for name in {base_name(instance.id) for instance in incident.resources if instance.runs}
+        if is_user_service(incident, name) and name not in down_resources(incident)
+    ]
+
+
+def _unpromoted_resources(incident: Incident) -> list[str]:
+    """Return the resources that run, but have no promoted instance."""
+    return [name for name in promoted_nowhere(incident) if name not in down_resources(incident)]
+
+
+def _promoted_but_failed(incident: Incident) -> list[str]:
+    """Return the resources whose only promoted instance is shown as failed: other instances do not replace it."""
+    promoted = [instance for instance in incident.resources if instance.role in PROMOTED]
+    healthy = {base_name(instance.id) for instance in promoted if not instance.failed}
+    names = dict.fromkeys(base_name(instance.id) for instance in promoted)
+    return [name for name in names if name not in healthy and name not in down_resources(incident)]
+
+
+def _service_outage(incident: Incident, name: str, trouble: OutageKind, members: list[str]) -> Outage:
+    """Return the outage of a service, dated by the first of its `members` that was affected."""
+    group = group_of(incident, name)
+    outage = Outage(name, trouble, None, None, group=group.id if group else None)
+    if trouble == "runs twice":
+        lasting = (second for first, second in concurrent_runs(incident) if first.end_us is second.end_us is None)
+        return outage._replace(
+            since_us=min((interval.begin_us for interval in lasting if interval.resource in members), default=None)
+        )
+    gaps = [gap for member in members for gap in gaps_of(incident, member)[-1:] if _is_ongoing(gap)]
+    first = min(gaps, key=lambda gap: (not gap.ran_before, gap.begin_us), default=None)
+    if first is not None and (first.ran_before or first.cause != PeriodCause.FAILURE):
+        return outage._replace(since_us=first.begin_us, cause=first.cause)
+    lost = [
+        current_away_periods(incident, node)
+        for member in members
+        for node in resource_location(incident, member).possibly
+    ]
+    lost_us = first_of(*(away[0].begin_us for away in lost if away and away[0].is_exact))
+    if first is None and lost_us is not None:
+        return outage._replace(since_us=lost_us, cause=PeriodCause.LOST_NODE)
+    failed = (operation for member in members for operation in failed_by_resource(incident).get(member, ()))
+    failures = (microseconds(operation.time) for operation in failed if operation.time)
+    return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
+
+
+def _is_ongoing(gap: Downtime) -> bool:
+    return gap.end_us is None and gap.kind in (DOWN, UNSURE)
+
+
+def _recoveries(incident: Incident) -> tuple[Recovery, ...]:
+    """Return the services that run again, each with its longest interruption; a group is out while a member is."""
+    still_down = {(group.id if (group := group_of(incident, name)) else name) for name in down_resources(incident)}
+    gaps: dict[str, list[Downtime]] = defaultdict(list)
+    for gap in downtime(incident):
+        group = group_of(incident, gap.resource)
+        if gap.end_us is not None and (group.id if group else gap.resource) not in still_down:
+            gaps[gap.resource].append(gap)
+    running = sorted(name for name in gaps if is_down_now(incident, name) is False)
+    recoveries = [
+        _longest_interruption(name, [gap for member in members for gap in gaps[member]])
+        for name, members in _collapse_groups(incident, running).items()
+    ]
+    return tuple(sorted(recoveries, key=lambda recovery: -recovery.longest_us))
+
+
+def _longest_interruption(name: str, gaps: list[Downtime]) -> Recovery:
+    """Return the longest interruption of a service.  Requested stops count only if there were no others."""
+    begins = sorted(gap.begin_us for gap in gaps if gap.cause != PeriodCause.REQUEST)
+    spans = list(merge_spans((gap.begin_us, gap.end_us or gap.begin_us) for gap in gaps))
+    unplanned = [(begin, end) for begin, end in spans if bisect_left(begins, begin) < bisect_right(begins, end)]
+    return Recovery(name, max(end - begin for begin, end in unplanned or spans), is_requested=not begins)
+
+
+def _collapse_groups(incident: Incident, names: Iterable[str]) -> dict[str, list[str]]:
+    """Map each name to itself, or a group to its members if all of them are in `names`."""
+    wanted = dict.fromkeys(names)
+    services: dict[str, list[str]] = {}
+    for name in wanted:
+        group = group_of(incident, name)
+        is_whole_group = group is not None and len(group.children) > 1 and set(group.children) <= wanted.keys()
+        service = group.id if group is not None and is_whole_group else name
+        services.setdefault(service, []).append(name)
+    return services

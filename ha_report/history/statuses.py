@@ -1,0 +1,303 @@
+"""The statuses of an incident in order of time: outputs of crm_mon, CIBs and scheduler inputs, and what each shows."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from ha_report.cluster.changes.earlier_settings import was_fencing_off
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import END_OF_TIME, timed_events_of
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import (
+    ACTIVE_NODE_STATES,
+    PROMOTED,
+    RUNNING,
+    SCHEDULER_INPUT,
+    UNPROMOTED,
+    LastAction,
+    ResourceState,
+    Snapshot,
+    Source,
+    base_name,
+)
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.nodes.node_views import View, last_views
+from ha_report.cluster.time_order import known_times
+from ha_report.cluster.time_tolerances import (
+    INPUT_SAVED,
+    LONGEST_OPERATION,
+    MAX_ZONE_OFFSET,
+    ONE_GATHERING,
+    ROUNDING,
+    ZONE_STEP,
+)
+from ha_report.history.model import ANY_NODE, Observation, PeriodCause, State
+from ha_report.history.results import STATE_AFTER_SUCCESS
+from ha_report.history.time_bounds import Bounds, is_later, is_same_or_later, last_of
+from ha_report.times import MILLISECOND, SECOND
+
+_FORMATS_WORST_FIRST = ("cib", "crm_mon-text", "crm_mon-xml")
+
+
+class ClusterStatus(NamedTuple):
+    """A snapshot that shows the state of nodes or resources."""
+
+    snapshot: Snapshot
+    time_us: int | None  # of a CIB that does not show when it was taken: of its latest operation
+    node_states: Mapping[str, str]  # in lower case, without the nodes that are up on the other side of a partition
+    unobserved_nodes: frozenset[str]  # nodes whose resources it cannot see
+
+    @property
+    def source(self) -> Source:
+        """The file, as proof."""
+        return Source(self.snapshot.file, 1)
+
+    @property
+    def order_us(self) -> int:
+        """Its sort key among log lines: the end of its second, as its time has no fraction."""
+        if self.time_us is None:
+            return END_OF_TIME
+        return self.time_us if self.time_us % SECOND else self.time_us + SECOND - 1
+
+    @property
+    def is_cib(self) -> bool:
+        """Whether it is a CIB or a scheduler input."""
+        return self.snapshot.format == "cib"
+
+    def was_read_before(self, node: str, result_us: int) -> bool:
+        """Say whether it may be older than a result on a member: a CIB that has no time is dated by its collection."""
+        is_undated = self.is_cib and self.snapshot.time_us is None and self.snapshot.input_name is None
+        lacks_result = not is_later(self.snapshot.last_operation_us, result_us - ROUNDING)
+        is_member = self.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
+        return is_undated and lacks_result and is_member and self.order_us - result_us <= ONE_GATHERING
+
+
+@per_incident
+def statuses(incident: Incident) -> tuple[ClusterStatus, ...]:
+    """Return the statuses in order of time, those without a time last."""
+    input_events = _events_by_input_name(incident)
+    collected = _times_of_collection(incident)
+    all_statuses = [
+        _build_status(
+            snapshot,
+            _time_of(snapshot, input_events, collected),
+            last_views(incident),
+            is_fencing_on=not was_fencing_off(incident, snapshot.time_us),
+        )
+        for snapshot in incident.snapshots
+        if snapshot.shows_state
+    ]
+    # Undated output, such as crm_simulate's, adds nothing to crm_mon's XML in the same folder, and may be older.
+    with_xml = {
+        _folder(output.file) for output in incident.snapshots if output.time_us and output.format == "crm_mon-xml"
+    } - {""}
+    datable = [
+        candidate
+        for candidate in all_statuses
+        if candidate.time_us is not None or not (candidate.is_cib or _folder(candidate.snapshot.file) in with_xml)
+    ]
+    return tuple(sorted(datable or all_statuses, key=_sort_key))
+
+
+def _folder(file: str) -> str:
+    return file.rpartition("/")[0]
+
+
+def _times_of_collection(incident: Incident) -> dict[str, int | None]:
+    """Return when each file was gathered.  A CIB without a time must not overrule the outputs gathered with it."""
+    times = {file.file: file.time_us for file in incident.facts}
+    outputs = grouped(
+        (output for output in incident.snapshots if output.format != "cib"), lambda item: _folder(item.file)
+    )
+    for cib in incident.snapshots:
+        if cib.format == "cib" and cib.time_us is None and (last_us := times.get(cib.file)):
+            since_us = last_of(last_us - ONE_GATHERING, cib.last_operation_us)
+            output_times = known_times(outputs.get(_folder(cib.file), ()))
+            times[cib.file] = min([last_us, *(time_us for time_us in output_times if time_us >= since_us)])
+    return times
+
+
+def _sort_key(status: ClusterStatus) -> tuple[int, int, int]:
+    """Within a second, the format that shows the state best comes last, and so does the later scheduler input."""
+    snapshot = status.snapshot
+    number = int(snapshot.input_name.rpartition("-")[2]) if snapshot.input_name else END_OF_TIME
+    rank = _FORMATS_WORST_FIRST.index(snapshot.format) if snapshot.format in _FORMATS_WORST_FIRST else 0
+    return status.order_us, rank, number
+
+
+def _events_by_input_name(incident: Incident) -> dict[str, list[TimedEvent]]:
+    """Return the lines in which the scheduler names each of its inputs."""
+    by_input: dict[str, list[TimedEvent]] = defaultdict(list)
+    for event in timed_events_of(incident, "transition-calculated"):
+        if name := SCHEDULER_INPUT.search(event.text):
+            by_input[name[0]].append(event)
+    return by_input
+
+
+def _time_of(
+    snapshot: Snapshot, input_events: Mapping[str, list[TimedEvent]], collected: Mapping[str, int | None]
+) -> int | None:
+    """Return the time of a status.  A scheduler input is dated by the DC's log, as old ones contain no time."""
+    taken_us, name = snapshot.time_us, snapshot.input_name
+    if name is None:
+        is_undated_cib = snapshot.format == "cib" and taken_us is None
+        if is_undated_cib:
+            return collected.get(snapshot.file) or snapshot.last_operation_us
+        return taken_us
+    times = [line.time_us for line in input_events.get(name, ()) if line.writer in (snapshot.cluster.dc, None)]
+    if taken_us is None:
+        return max(times, default=snapshot.last_operation_us)
+    return min((time_us for time_us in times if _is_same_instant(time_us, taken_us)), default=taken_us)
+
+
+def _is_same_instant(logged_us: int, taken_us: int) -> bool:
+    """Say whether two times are the same moment, possibly in different zones."""
+    return abs(logged_us - taken_us) <= MAX_ZONE_OFFSET and (logged_us - taken_us) % ZONE_STEP <= INPUT_SAVED
+
+
+def _build_status(
+    snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *, is_fencing_on: bool
+) -> ClusterStatus:
+    states = {node.name: node.state.lower() for node in snapshot.nodes if node.state}
+    status_view = _view_of(snapshot, views)
+    other_side = {
+        view.node
+        for view in views
+        if not states.get(view.node, ACTIVE_NODE_STATES[0]).startswith(ACTIVE_NODE_STATES)
+        and status_view
+        and _overrules(view, status_view)
+    }
+    uncertain_nodes = {
+        name for name, state in states.items() if "unclean" in state or ("offline" in state and not is_fencing_on)
+    }
+    shown = {name: state for name, state in states.items() if name not in other_side}
+    return ClusterStatus(snapshot, time_us, shown, frozenset(other_side | uncertain_nodes))
+
+
+def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
+    """Return the last view that shows the same members as a status: a node's folder has its status in several forms.
+
+    The quiet output of crm_simulate has no list of members, so the status in the same folder is used.
+    """
+    members, folder = set(View("", snapshot).members), snapshot.file.rpartition("/")[0]
+    in_same_folder = [view for view in views if folder and view.snapshot.file.rpartition("/")[0] == folder]
+    matching = [view for view in views if set(view.members) == members] if members else in_same_folder
+    return next((view for view in matching if view.snapshot is snapshot), next(iter(matching), None))
+
+
+def _overrules(self_view: View, other: View) -> bool:
+    """Say whether a node's view of itself overrules `other`: they contradict each other, or `other` is not newer."""
+    self_us, other_us = self_view.snapshot.time_us, other.snapshot.time_us
+    is_later = self_us is not None and other_us is not None and other_us > self_us
+    return (
+        self_view.shows_itself_as_member and self_view is not other and (self_view.contradicts(other) or not is_later)
+    )
+
+
+def shown_resources(status: ClusterStatus) -> dict[str, list[ResourceState]]:
+    """Return the instances of each resource whose state a status shows."""
+    shown = (instance for instance in status.snapshot.resources if instance.role or instance.failed or instance.node)
+    return grouped(shown, lambda instance: base_name(instance.id))
+
+
+def status_observations(status: ClusterStatus, name: str, instances: list[ResourceState]) -> Iterator[Observation]:
+    """Yield the state of a resource on each node that a status can know."""
+    active = {instance.node or ANY_NODE: instance for instance in instances if instance.runs}
+    nodes: list[str] = []
+    if ANY_NODE not in active:
+        nodes += status.node_states
+    if not nodes and not active:
+        nodes.append(ANY_NODE)
+    source = status.source
+    for node in dict.fromkeys([*nodes, *active]):
+        if node in status.unobserved_nodes and node not in status.node_states:
+            continue
+        if node in active:
+            state, role, cause = _state_of_instance(active[node], status.node_states.get(node, ""))
+            yield Observation(
+                time_us=status.time_us,
+                resource=name,
+                node=node,
+                state=state,
+                source=source,
+                operation=None,
+                role=role,
+                cause=cause,
+                is_exact=False,
+            )
+        elif node not in status.unobserved_nodes and not _awaits_probe(status, name, node):
+            yield Observation(status.time_us, name, node, State.STOPPED, source, is_exact=False)
+
+
+def _awaits_probe(status: ClusterStatus, name: str, node: str) -> bool:
+    """Say whether a scheduler input has no history of a resource on an active node, as after a clean-up or a restart."""
+    is_member = status.node_states.get(node, "").startswith((*ACTIVE_NODE_STATES, "pending"))
+    return is_member and (name, node) not in status.snapshot.last_actions and status.snapshot.input_name is not None
+
+
+def _state_of_instance(instance: ResourceState, node_state: str) -> tuple[State, str | None, PeriodCause | None]:
+    """Return state, role and cause of an active instance; on a node in maintenance mode it is not monitored."""
+    if instance.role in PROMOTED:
+        role = "Promoted"
+    elif instance.role in UNPROMOTED:
+        role = "Unpromoted"
+    else:
+        role = "Started"
+    if node_state.startswith("offline") or node_state == "unclean (offline)":
+        return State.POSSIBLY_RUNNING, None, PeriodCause.LOST_NODE
+    if instance.failed or instance.blocked:
+        return State.POSSIBLY_RUNNING, None, PeriodCause.FAILURE
+    if instance.role not in RUNNING:
+        return State.POSSIBLY_RUNNING, None, None
+    if node_state.startswith(("unclean", "maintenance")):
+        return State.POSSIBLY_RUNNING, role, None
+    state = State.PROMOTED if role == "Promoted" else State.RUNNING
+    return state, role, None
+
+
+def with_recorded_begin(status: ClusterStatus, observation: Observation, after_us: int | None) -> Observation:
+    """Return an observation of a CIB with the time and line of the operation that led to it, if that was after `after_us`."""
+    action = status.snapshot.last_actions.get((observation.resource, observation.node))
+    if action is None or STATE_AFTER_SUCCESS[action.operation][0] != observation.state:
+        return observation
+    if is_same_or_later(after_us, action.time_us + ROUNDING) or action.time_us > status.order_us:
+        return observation
+    return observation._replace(
+        time_us=last_of(action.time_us, after_us), source=action.source, operation=action.operation, is_exact=True
+    )
+
+
+@per_incident
+def recorded_operation_times(incident: Incident) -> dict[Source | None, Bounds]:
+    """Return by its line in a CIB when each start, stop or change of role took effect."""
+    actions = (action for status in statuses(incident) for action in status.snapshot.last_actions.values())
+    return {action.source: _time_of_effect(action) for action in actions if action}
+
+
+def _time_of_effect(action: LastAction) -> Bounds:
+    duration_us = min(max(action.duration_ms, 0) * MILLISECOND, LONGEST_OPERATION)
+    duration_us = round(duration_us / SECOND) * SECOND  # the CIB's times have whole seconds
+    if action.is_dated_by_end:
+        return Bounds(action.time_us - duration_us, action.time_us)
+    return Bounds(action.time_us - duration_us, action.time_us + duration_us)
+
+
+def recorded_on_lost_nodes(status: ClusterStatus) -> Iterator[Observation]:
+    """Yield what a CIB records of the nodes that it has lost: where their logs are missing, nothing else may show it."""
+    if not status.unobserved_nodes:
+        return
+    for (name, node), action in status.snapshot.last_actions.items():
+        if action and node in status.unobserved_nodes:
+            state, role = STATE_AFTER_SUCCESS[action.operation]
+            time_us = action.time_us
+            if action.operation == "start":  # it follows a stop in the same second
+                time_us += ROUNDING - 1
+            yield Observation(
+                time_us=time_us,
+                resource=name,
+                node=node,
+                state=state,
+                source=action.source,
+                operation=action.operation,
+                role=role,
+            )

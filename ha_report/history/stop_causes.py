@@ -1,0 +1,59 @@
+"""Why the cluster stopped a healthy resource."""
+
+from collections.abc import Mapping, Sequence
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import TimeIndex, between, events_about, events_of, timed_between
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.time_tolerances import CHANGE_TO_DECISION, LONGEST_STOP, ROUNDING
+from ha_report.history.model import PeriodCause, Span
+from ha_report.history.time_bounds import last_of
+
+_SHUTDOWN_KINDS = ("stack-stopping", "node-shutdown-requested", "node-shutdown-planned")
+_DEPENDENCY_REASONS = ("required ", "colocation with", "unrunnable ")  # in the scheduler's "due to ..."
+_STOPPING_ACTIONS = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
+
+
+class StopCauses:
+    """Finds the cause of a stop among requests and the scheduler's plans."""
+
+    def __init__(
+        self, incident: Incident, disabled_spans: Mapping[str, Sequence[Span]], modes: Mapping[str, Sequence[Span]]
+    ) -> None:
+        self._incident = incident
+        self._disabled_spans, self._modes = (
+            {name: TimeIndex(spans, lambda span: span[:2]) for name, spans in by_name.items()}
+            for by_name in (disabled_spans, modes)
+        )
+
+    def cause_of_stop(self, resource: str, node: str, running_since_us: int | None, time_us: int) -> PeriodCause | None:
+        """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
+        begin_us = last_of(time_us - LONGEST_STOP, running_since_us)
+        indexes = filter(None, (self._disabled_spans.get(resource), self._modes.get(node)))
+        if any(span.what != "maintenance" for index in indexes for span in index.overlapping(time_us, time_us)):
+            return PeriodCause.REQUEST
+        if any(
+            _is_shutdown_of(event, node)
+            for event in between(events_of(self._incident, *_SHUTDOWN_KINDS), begin_us, time_us)
+        ):
+            return PeriodCause.REQUEST
+        plans = timed_between(events_about(self._incident, [resource], "action-planned"), begin_us - ROUNDING, time_us)
+        plan = next((plan for plan in reversed(plans) if plan.operation in _STOPPING_ACTIONS), None)
+        return None if plan is None else self._cause_of_plan(plan)
+
+    def _cause_of_plan(self, plan: TimedEvent) -> PeriodCause | None:
+        if plan.operation == "Recover":
+            return PeriodCause.FAILURE
+        if plan.reason_text.startswith(_DEPENDENCY_REASONS):
+            return PeriodCause.DEPENDENCY
+        changes = between(events_of(self._incident, "cib-changed"), plan.time_us - CHANGE_TO_DECISION, plan.time_us)
+        if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
+            return PeriodCause.REQUEST  # a move or a ban
+        return None if plan.operation == "Restart" else PeriodCause.PLACEMENT
+
+
+def _is_shutdown_of(event: Event, node: str) -> bool:
+    if event.kind == "stack-stopping":
+        return event.writer == node
+    return event.node == node

@@ -1,0 +1,219 @@
+"""Groups the facts into incidents and planned work."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from ha_report.cluster.cluster_data import Incident, per_incident, per_window
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, QUICK_RECOVERY, SETTLED
+from ha_report.facts.all_facts import facts_following
+from ha_report.facts.effects import INTENDED_DOWNTIME, TRANSFERS
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.time_bounds import Bounds, first_of, within
+from ha_report.incidents.linked_sets import representatives
+from ha_report.incidents.model import Disruption, likely_length_us
+from ha_report.incidents.outage_phases import PhaseKind, phases_of
+from ha_report.incidents.planned_work import is_meant_to_stop, planned_periods, request_before, return_before
+from ha_report.incidents.service_downtime import service_outages
+from ha_report.incidents.trouble_pieces import TroublePiece, outage_piece, trouble_pieces
+
+_Link = tuple[int, int]  # the positions of two pieces
+_BY_SCHEDULER = ("placement", "dependency", None)  # how a resource stopped
+_RECOVERIES = (FactKind.CLEANED_UP, FactKind.BANNED)
+
+
+@per_window
+def disruptions_of(incident: Incident) -> list[Disruption]:
+    """Return the incidents in order of time, those without a time last."""
+    if incident.whole:
+        shown = (each for each in disruptions_of(incident.whole) if is_in_window(incident, each))
+        return [each._replace(number=number) for number, each in enumerate(shown, 1)]
+    unplanned = (group for group in _groups(incident) if not _is_planned(incident, group))
+    return [
+        _disruption(incident, group, number, _request(incident, group)) for number, group in enumerate(unplanned, 1)
+    ]
+
+
+def planned_work_of(incident: Incident) -> list[Disruption]:
+    """Return the planned work in order of time.  All that one request moved is one piece of work."""
+    by_request = {
+        period: [TroublePiece(order_of(period), period.span[1], frozenset(), [period], lasts=period.lasts)]
+        for period in planned_periods(incident)
+    }
+    work = []
+    for group in _groups(incident):
+        if not _is_planned(incident, group):
+            continue
+        if request := _request(incident, group):
+            by_request.setdefault(request, []).extend(group)
+        else:
+            work.append(_disruption(incident, group, None, None))
+    work += [_disruption(incident, group, None, request) for request, group in by_request.items()]
+    return sorted((each for each in work if is_in_window(incident, each)), key=lambda disruption: disruption.span)
+
+
+def is_in_window(incident: Incident, disruption: Disruption) -> bool:
+    """Say whether the asked window touches an incident.  Without a status, one that is not over ends with its last fact."""
+    begin_us, end_us = disruption.span
+    if disruption.lasts and not incident.snapshots:
+        failed = (fact.span[1] for fact in disruption.troubles if fact.end)
+        end_us = max(begin_us, *failed, *map(order_of, disruption.facts))
+    return begin_us == END_OF_TIME or incident.asked.meets(begin_us, end_us)
+
+
+@per_incident
+def _groups(incident: Incident) -> list[list[TroublePiece]]:
+    """Return the pieces that belong together, in order of time."""
+    pieces = [*trouble_pieces(incident), *(outage_piece(incident, outage) for outage in service_outages(incident))]
+    pieces.sort(key=lambda piece: piece.begin_us)
+    positions = range(len(pieces))
+    links = [*_links_by_fact(pieces), *_links_by_time(incident, pieces)]
+    groups = grouped(positions, representatives(positions, links).get).values()
+    firsts = representatives(positions, [*links, *_links_by_rebalancing(incident, pieces, groups)])
+    return [[pieces[position] for position in group] for group in grouped(positions, firsts.get).values()]
+
+
+def _links_by_rebalancing(
+    incident: Incident, pieces: Sequence[TroublePiece], groups: Iterable[list[int]]
+) -> Iterator[_Link]:
+    """Link moves that nobody asked for to the trouble or outage just before them, which shifted the load."""
+    moves: list[list[int]] = []
+    unsettled: set[int] = set()  # the pieces of troubles that are not over
+    edges: list[tuple[int, int, bool]] = []  # a time, the position of its piece, and whether that is part of a trouble
+    for positions in groups:
+        group = [pieces[position] for position in positions]
+        is_trouble = any(piece.trouble for piece in group)
+        lasts = any(piece.lasts for piece in group)
+        if is_trouble and lasts:
+            unsettled.update(positions)
+        if not is_trouble and not any(piece.shared[0].how not in _BY_SCHEDULER for piece in group):
+            moves.append(positions)
+            if not lasts:
+                continue
+        if not _is_intended(group[0]):
+            edges += [(pieces[position].begin_us, position, is_trouble) for position in positions]
+            edges += [(pieces[position].end_us, position, is_trouble) for position in positions]
+    index = TimeIndex(edges, lambda edge: (edge[0] - CLOCK_SKEW, edge[0] + SETTLED))
+    dated_moves = [move for move in moves if pieces[move[0]].begin_us != END_OF_TIME]
+    for first, *rest in dated_moves:
+        begin_us = pieces[first].begin_us
+        near = index.overlapping(begin_us, begin_us)
+        if any(pieces[position].lasts for position in (first, *rest)):
+            near = [edge for edge in near if edge[1] in unsettled]
+        if near:
+            time_us, position, is_trouble = max(near)
+            request = _request(incident, [pieces[first]])
+            if request is None or (is_trouble and (request.kind in _RECOVERIES or order_of(request) < time_us)):
+                yield position, first
+
+
+def _links_by_fact(pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
+    holders: dict[str, int] = {}
+    for position, piece in enumerate(pieces):
+        for fact in piece.shared:
+            if fact.how not in INTENDED_DOWNTIME and holders.setdefault(fact.id, position) != position:
+                yield holders[fact.id], position
+
+
+def _links_by_time(incident: Incident, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
+    """Link each piece to the one of the same subject that ended last, unless the cluster had settled since."""
+    effects = {fact.id for piece in pieces if piece.trouble for fact in piece.shared}
+    latest: dict[str | None, int] = {}
+    troubled: set[int] = set()
+    for position, piece in enumerate(pieces):
+        if _is_intended(piece):
+            continue
+        if piece.trouble or any(fact.id in effects for fact in piece.shared):
+            troubled.add(position)
+        for subject in piece.subjects:
+            before = latest.setdefault(subject, position)
+            end_us = pieces[before].end_us
+            if _continues(incident, piece, end_us, is_trouble=position in troubled, after_trouble=before in troubled):
+                yield before, position
+                if not troubled.isdisjoint((before, position)):
+                    troubled |= {before, position}
+            if piece.end_us >= end_us:
+                latest[subject] = position
+
+
+def _continues(incident: Incident, piece: TroublePiece, end_us: int, *, is_trouble: bool, after_trouble: bool) -> bool:
+    """Say whether a piece continues what ended at `end_us`.  Planned work that is complete, or new, stands apart."""
+    if piece.begin_us < end_us:
+        return True
+    if piece.begin_us - end_us > SETTLED:
+        return False
+    if piece.outage and not is_trouble:
+        return request_before(incident, piece.outage, end_us) is None
+    return after_trouble
+
+
+def _is_intended(piece: TroublePiece) -> bool:
+    return piece.outage is not None and piece.outage.facts[0].how in INTENDED_DOWNTIME
+
+
+def _request(incident: Incident, group: Sequence[TroublePiece]) -> Fact | None:
+    """Return what made the cluster stop the first service, if no trouble did."""
+    outage = group[0].outage
+    if outage is None or outage.facts[0].follows:
+        return None
+    return request_before(incident, outage) or return_before(incident, outage)
+
+
+def _is_planned(incident: Incident, group: Sequence[TroublePiece]) -> bool:
+    """Say whether a request explains a group.  One that leaves a service down without disabling it is an incident."""
+    if _is_intended(group[0]):
+        return True
+    if any(piece.trouble or piece.lasts for piece in group):
+        return False
+    request = _request(incident, group)
+    if request is None and group[0].shared[0].how != "request":
+        return False
+    return not _was_stranded(incident, _disruption(incident, group, None, request))
+
+
+def _was_stranded(incident: Incident, work: Disruption) -> bool:
+    """Say whether a request left a service with nowhere to run, although nobody had asked for it to stop."""
+    for outage in work.outages:
+        if likely_length_us(outage.length) < QUICK_RECOVERY:
+            continue
+        for phase in phases_of(incident, work, outage):
+            wait = phase.longest
+            is_long_wait = phase.kind is PhaseKind.NOWHERE_TO_RUN and wait.length_us >= QUICK_RECOVERY
+            if is_long_wait and not is_meant_to_stop(
+                incident, outage, work.request, (wait.begin_us + wait.end_us) // 2
+            ):
+                return True
+    return False
+
+
+def _disruption(
+    incident: Incident, group: Sequence[TroublePiece], number: int | None, request: Fact | None
+) -> Disruption:
+    troubles = sorted((piece.trouble for piece in group if piece.trouble), key=_cause_first)
+    outages = tuple(piece.outage for piece in group if piece.outage)
+    facts = {fact.id: fact for piece in group for fact in piece.shared}
+    for outage in outages:
+        facts |= {move.id: move for fact in outage.facts for move in facts_following(incident, fact, *TRANSFERS)}
+    lasts = any(piece.lasts for piece in group)
+    ends = [piece.end_us for piece in group if piece.end_us != END_OF_TIME]
+    return Disruption(
+        number=number,
+        begin=_begin(group),
+        end_us=None if lasts else max(ends, default=None),
+        lasts=lasts,
+        troubles=tuple(troubles),
+        outages=outages,
+        facts=tuple(sorted([*(fact for fact in troubles if fact.id not in facts), *facts.values()], key=order_of)),
+        request=request,
+    )
+
+
+def _cause_first(trouble: Fact) -> tuple[int, bool]:
+    """Order by time.  Where a log has whole seconds, a failed monitor precedes the stop and start that recover from it."""
+    return order_of(trouble), trouble.kind is FactKind.FAILED and trouble.detail != "monitor"
+
+
+def _begin(group: Iterable[TroublePiece]) -> Bounds:
+    dated = [piece for piece in group if piece.begin_us != END_OF_TIME]
+    known_by_us = first_of(*((piece.trouble or piece.shared[0]).time_us for piece in dated))
+    return within(first_of(*(piece.begin_us for piece in dated)), known_by_us)

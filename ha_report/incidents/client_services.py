@@ -1,0 +1,140 @@
+"""Finds the services: the sets of resources that a group or a colocation binds together, and that clients use as one."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.constraint_graph import ConstraintEdge, constraint_edges, outermost_resource
+from ha_report.cluster.config.lookups import (
+    agent_of,
+    agent_type,
+    configurations,
+    is_promotable,
+    is_user_service,
+    multi_node_resources,
+    primitives_in,
+    states_of,
+)
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import base_name
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.periods import history_of
+from ha_report.incidents.linked_sets import representatives
+
+# These only measure something for the cluster.
+_SENSOR_AGENTS = lazy_compile(r"pingd?|ethmonitor|diskd|Health\w+|SysInfo|ClusterMon|SAPHanaTopology|azure-events.*")
+# Addresses and storage give their name only to a service that has nothing else.
+_SUPPORTING_AGENTS = lazy_compile(
+    r"IP(?:addr2?|v6addr|srcaddr)|Route|(?:azure|aws|gcp).*|Filesystem|LVM.*|drbd|controld"
+)
+_INFINITE_SCORES = ("INFINITY", "+INFINITY", "1000000")
+
+
+class ClientService(NamedTuple):
+    """What clients use.  It is down while any of its resources is, or lacks its promoted instance."""
+
+    name: str  # of its main resource, or of the group or clone that holds that
+    resources: tuple[str, ...]  # primitives
+
+
+@per_incident
+def services_of(incident: Incident) -> list[ClientService]:
+    """Return the services.  Without a configuration, only the groups in a status bind resources together."""
+    names = [name for name in _resource_names(incident) if _serves_clients(incident, name)]
+    firsts = representatives((_top(incident, name) for name in names), _bindings(incident))
+    return [
+        ClientService(_service_name(incident, members), tuple(members))
+        for members in grouped(names, lambda name: firsts[_top(incident, name)]).values()
+    ]
+
+
+def service_of(incident: Incident, resource: str) -> ClientService | None:
+    """Return the service that a primitive is a part of; None if it serves only the cluster."""
+    return _services_by_resource(incident).get(resource)
+
+
+@per_incident
+def family_of(incident: Incident, resource: str) -> str:
+    """Return a key that is the same for resources that any constraints connect.
+
+    Without a configuration all resources have the same key, since any may depend on any other.
+    """
+    if next(configurations(incident), None) is None:
+        return ""
+    top = _top(incident, resource)
+    return _families(incident).get(top, top)
+
+
+@per_incident
+def _families(incident: Incident) -> dict[str, str]:
+    links = [_ends(incident, edge) for edge in constraint_edges(incident)]
+    return representatives((name for name, _ in links), links)
+
+
+@per_incident
+def _services_by_resource(incident: Incident) -> dict[str, ClientService]:
+    return {name: service for service in services_of(incident) for name in service.resources}
+
+
+def _resource_names(incident: Incident) -> list[str]:
+    return list(dict.fromkeys([*(base_name(row.id) for row in incident.resources), *history_of(incident).periods]))
+
+
+def _serves_clients(incident: Incident, name: str) -> bool:
+    return is_user_service(incident, name) and not _SENSOR_AGENTS.fullmatch(_agent_name(incident, name))
+
+
+def _agent_name(incident: Incident, name: str) -> str:
+    return agent_type(agent_of(incident, name)) or ""
+
+
+@per_incident
+def _top(incident: Incident, name: str) -> str:
+    """Return the outermost group or clone that holds a resource, according to a configuration or a status."""
+    configured = outermost_resource(incident, name)
+    if configured != name:
+        return configured
+    return next((base_name(state.parent) for state in states_of(incident, name) if state.parent), name)
+
+
+def _ends(incident: Incident, edge: ConstraintEdge) -> tuple[str, str]:
+    return _top(incident, edge.dependent), _top(incident, edge.needed)
+
+
+def _bindings(incident: Incident) -> Iterator[tuple[str, str]]:
+    """Yield the pairs that belong to one service.  A clone that several services rest on is a service of its own."""
+    direct, on_clones = [], []
+    for edge in filter(_binds, constraint_edges(incident)):
+        dependent, needed = _ends(incident, edge)
+        if _is_plain_clone(incident, needed) and not _is_plain_clone(incident, dependent):
+            on_clones.append((dependent, needed))
+        else:
+            direct.append((dependent, needed))
+    yield from direct
+    firsts = representatives((name for pair in on_clones for name in pair), direct)
+    for pairs in grouped(on_clones, lambda pair: firsts[pair[1]]).values():
+        if len({firsts[dependent] for dependent, _ in pairs}) == 1:
+            yield from pairs
+
+
+def _binds(edge: ConstraintEdge) -> bool:
+    """Say whether a colocation is more than a preference.  An address often follows a role with a finite score."""
+    if edge.kind != "colocation" or edge.constraint is None:
+        return False
+    return edge.is_role_specific or edge.constraint.score in _INFINITE_SCORES
+
+
+def _is_plain_clone(incident: Incident, name: str) -> bool:
+    is_cloned = not multi_node_resources(incident).isdisjoint(primitives_in(incident, name))
+    return is_cloned and not is_promotable(incident, name)
+
+
+def _service_name(incident: Incident, members: Sequence[str]) -> str:
+    """Return the name of the part that people would call the service by."""
+    tops = grouped(members, lambda name: _top(incident, name))
+
+    def prominence(top: str) -> tuple[bool, int, bool]:
+        is_supporting = all(_SUPPORTING_AGENTS.fullmatch(_agent_name(incident, name)) for name in tops[top])
+        return not is_supporting, len(tops[top]), is_promotable(incident, top)
+
+    return max(tops, key=prominence)

@@ -1,0 +1,202 @@
+"""Says why the recovery from an incident took as long as it did, and what ended the outage."""
+
+from collections.abc import Iterator, Sequence
+from itertools import chain
+from typing import NamedTuple
+
+from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, TICKET
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.service_names import has_sap
+from ha_report.cluster.event_lookups import between, events_of
+from ha_report.cluster.model.core import TIMED_OUT
+from ha_report.cluster.nodes.token_timeout import SECOND_MS, TOKEN_AND_CONSENSUS, token_timeout_at
+from ha_report.cluster.operations.monitor_durations import failed_run_us
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, NAMED_COMMAND_CHANGES_CIB, QUICK_RECOVERY, ROUNDING
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
+from ha_report.facts.of_failures import failed_facts
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.client_services import family_of
+from ha_report.incidents.fence_races import delay_statement, delays_between, race_statements
+from ha_report.incidents.model import Disruption, ServiceOutage, likely_length_us
+from ha_report.incidents.nowhere_to_run import change_at, obstacles_during, why_nowhere
+from ha_report.incidents.outage_phases import OutagePhase, PhaseKind, PhaseStretch, noticed_trouble, phases_of
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+from ha_report.wording.statements import Statement, describe_end, describe_start, statement_of
+from ha_report.wording.times import duration_text, time_formatter
+
+MAX_OTHER_COURSES = 20  # each may take runs of the scheduler
+_WAITS = (PhaseKind.NOWHERE_TO_RUN, PhaseKind.FENCING)  # which can last until somebody steps in
+_REPAIR_COMMAND = lazy_compile(r"\b(?:crm\w*|pcs|stonith_admin) .*\b(?:cleanup|refresh|confirm|C)\b")
+
+
+class RecoveryCourse(NamedTuple):
+    """The course of one outage."""
+
+    service: str | None = None
+    begin: Bounds = Bounds()
+    phases: tuple[tuple[PhaseKind, Bounds], ...] = ()  # each with its length
+    longest: PhaseKind | None = None
+    reasons: tuple[Statement, ...] = ()  # what set the longest phase, and why the service had nowhere to run
+    obstacles: tuple[Statement, ...] = ()  # those of `reasons` that say why it had nowhere to run
+    race: tuple[Statement, ...] = ()
+    replication: tuple[Statement, ...] = ()  # whether SAP's replicas could take over
+    ended_by: Statement | None = None  # None: the cluster ended it unaided, it is not over, or the files do not say
+
+    @property
+    def delays(self) -> list[Statement]:
+        """The reasons other than the obstacles."""
+        return [reason for reason in self.reasons if reason not in self.obstacles]
+
+
+def course_of(incident: Incident, disruption: Disruption) -> RecoveryCourse:
+    """Return the course of an incident's longest outage, as far as the logs show it."""
+    outage = disruption.main_outage
+    course = _course_of_outage(incident, disruption, outage) if outage else RecoveryCourse()
+    return course._replace(
+        race=tuple(race_statements(incident, disruption)), replication=_replication(incident, disruption)
+    )
+
+
+def other_courses_of(incident: Incident, disruption: Disruption) -> tuple[RecoveryCourse, ...]:
+    """Return the courses of an incident's other outages, in order of time."""
+    main = disruption.main_outage
+    others = [outage for outage in disruption.outages if outage is not main]
+    courses = (_course_of_outage(incident, disruption, outage) for outage in others[:MAX_OTHER_COURSES])
+    return tuple(course for course in courses if course.phases)
+
+
+def _course_of_outage(incident: Incident, disruption: Disruption, outage: ServiceOutage) -> RecoveryCourse:
+    phases = phases_of(incident, disruption, outage)
+    if not phases:
+        return RecoveryCourse()
+    longest = max(phases, key=lambda phase: likely_length_us(phase.length))
+    explained = [phase for phase in phases if phase is longest or _is_notable(phase)]
+    if outage.end is None:  # what matters is what it still waits for
+        explained = [phase for phase in phases if phase.kind in _WAITS and phase.last.end_us == incident.window_us[1]]
+    reasons = {phase.kind: tuple(_reasons(incident, disruption, outage, phase.longest)) for phase in explained}
+    return RecoveryCourse(
+        service=outage.service,
+        begin=outage.begin,
+        phases=tuple((phase.kind, phase.length) for phase in phases),
+        longest=longest.kind,
+        reasons=tuple(chain.from_iterable(reasons.values())),
+        obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
+        ended_by=_ending(incident, disruption, outage, phases) if outage.end else None,
+    )
+
+
+def _is_notable(phase: OutagePhase) -> bool:
+    return phase.kind is PhaseKind.NOWHERE_TO_RUN or likely_length_us(phase.length) >= QUICK_RECOVERY
+
+
+def _replication(incident: Incident, disruption: Disruption) -> tuple[Statement, ...]:
+    if not has_sap(incident):
+        return ()
+    from ha_report.incidents.sap_replicas import replica_statements  # noqa: PLC0415 - only for SAP
+
+    return replica_statements(incident, disruption)
+
+
+def _reasons(
+    incident: Incident, disruption: Disruption, outage: ServiceOutage, stretch: PhaseStretch
+) -> Iterator[Statement]:
+    if stretch.kind is PhaseKind.NOWHERE_TO_RUN:
+        yield from why_nowhere(incident, outage, (stretch.begin_us, stretch.end_us))
+    elif stretch.kind is PhaseKind.FENCING:
+        yield from _fencing_reasons(incident, disruption, stretch)
+    elif stretch.kind is PhaseKind.DETECTION and (trouble := noticed_trouble(disruption, outage)):
+        if trouble.kind is FactKind.ABSENT:
+            yield from _membership_timeouts(incident, trouble, stretch)
+        else:
+            yield from _monitor_settings(incident, trouble)
+    elif (result := stretch.result) and stretch.length_us > ROUNDING:
+        length = duration_text(stretch.length_us / SECOND)
+        words = {"operation": result.operation, "resource": result.resource, "length": length}
+        if result.status == TIMED_OUT:
+            text = Phrase("The {operation} operation of {resource} ran into its timeout after {length}", **words)
+        else:
+            text = Phrase("The {operation} operation of {resource} took {length}", **words)
+        yield Statement(text, (outage.facts[0].id,), distinct_sources(result))
+
+
+def _fencing_reasons(incident: Incident, disruption: Disruption, stretch: PhaseStretch) -> Iterator[Statement]:
+    delays = delays_between(incident, stretch.begin_us, stretch.end_us)
+    for fact in disruption.troubles:
+        if not stretch.begin_us <= order_of(fact) <= stretch.end_us:
+            continue
+        if fact.kind is FactKind.FENCING_FAILED:
+            yield describe_start(incident, [fact], None)
+        elif fact.kind is FactKind.FENCED:
+            yield from (delay_statement(delays[node], fact) for node in fact.others if node in delays)
+
+
+def _membership_timeouts(incident: Incident, absence: Fact, stretch: PhaseStretch) -> Iterator[Statement]:
+    """Yield the timeouts that corosync logged then, or else the configured one."""
+    lines = between(events_of(incident, "token-lost"), stretch.begin_us, stretch.end_us)
+    for line in lines:
+        if match := TOKEN_AND_CONSENSUS.search(line.text):
+            token, consensus = (duration_text(int(number) / SECOND_MS) for number in match.groups())
+            text = Phrase(
+                "Before it declares a node lost, corosync waits {token} for the token and {consensus} for consensus",
+                token=token,
+                consensus=consensus,
+            )
+            yield Statement(text, (absence.id,), distinct_sources(line))
+            return
+    timeout = token_timeout_at(incident, absence.node, absence.time_us)
+    if timeout and (lines or not timeout.is_token):
+        text = Phrase('The setting "{setting}" decides how long a node may be silent', setting=timeout.setting)
+        yield Statement(text, (absence.id,), (timeout.source,))
+
+
+def _monitor_settings(incident: Incident, failure: Fact) -> Iterator[Statement]:
+    if interval_ms := _intervals_by_failure(incident)[failure.id]:
+        length = duration_text(interval_ms / SECOND_MS)
+        text = Phrase("{resource} was checked every {length}", resource=failure.resource, length=length)
+        yield statement_of(text, [failure])
+    if failure.how == "timed out":
+        yield statement_of(Phrase("The check hung, and counted as failed only at its timeout"), [failure])
+    elif (run_us := failed_run_us(incident, str(failure.resource), failure.node, order_of(failure))) >= QUICK_RECOVERY:
+        text = Phrase("The check that failed took {length}", length=duration_text(run_us / SECOND))
+        yield statement_of(text, [failure])
+
+
+@per_incident
+def _intervals_by_failure(incident: Incident) -> dict[str, int | None]:
+    return {fact.id: failure.first.interval_ms for failure, fact in failed_facts(incident).items()}
+
+
+def _ending(
+    incident: Incident, disruption: Disruption, outage: ServiceOutage, phases: Sequence[OutagePhase]
+) -> Statement | None:
+    """Return what let the cluster go on after the last time at which it could not."""
+    waits = [phase.last for phase in phases if phase.kind in _WAITS]
+    if not waits:
+        return None
+    wait, clock = max(waits, key=lambda stretch: stretch.end_us), time_formatter(incident)
+    if wait.kind is PhaseKind.FENCING:
+        confirmed = [fact for fact in disruption.troubles if fact.kind is FactKind.FENCING_CONFIRMED]
+        return describe_start(incident, confirmed[-1:], clock) if confirmed else None
+    obstacles = obstacles_during(incident, outage, (wait.begin_us, wait.end_us))
+    lifted = next((fact for fact in obstacles if fact.span[1] <= wait.end_us + CLOCK_SKEW), None)
+    if lifted and lifted.follows is None:
+        change = change_at(incident, lifted.span[1])
+        if change:
+            return describe_start(incident, [change], clock)
+        return describe_end([lifted], clock)
+    span = max(wait.begin_us, wait.end_us - NAMED_COMMAND_CHANGES_CIB), wait.end_us + ROUNDING
+    actions = [*facts_during(incident, span, FactKind.CLEANED_UP), *facts_during(incident, span, FactKind.CHANGED)]
+    if repairs := [fact for fact in actions if _may_release(incident, fact, outage.service)]:
+        return describe_start(incident, repairs[-1:], clock)
+    return describe_end([lifted], clock) if lifted else None
+
+
+def _may_release(incident: Incident, action: Fact, service: str) -> bool:
+    if action.resource and family_of(incident, action.resource) != family_of(incident, service):
+        return False
+    if action.how == COMMAND:
+        return _REPAIR_COMMAND.search(str(action.detail)) is not None
+    return action.kind is FactKind.CLEANED_UP or action.how in (*CONFIGURATION_KINDS, TICKET)

@@ -1,0 +1,80 @@
+"""Tells of fence delays, and of two nodes that asked to fence each other.
+
+Source: `schedule_stonith_command()` in daemons/fenced/fenced_commands.c of Pacemaker, which logs a delay and its parts.
+"""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.event_lookups import between, events_of
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.nodes.fencing import is_unfencing
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING
+from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incidents.model import Disruption
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import Statement, statement_of
+from ha_report.wording.times import duration_text
+
+_DELAY = lazy_compile(r"(\d{1,9})(m?)s")
+_DELAY_PARTS = lazy_compile(r"(?:requested_delay=(\d{1,9})s,? )?base=(\d{1,9})m?s,? max=(\d{1,9})")
+
+
+def delay_statement(line: Event, fact: Fact) -> Statement:
+    """Say how long a node waited before it fenced, and which settings made it wait."""
+    settings = []
+    if match := _DELAY_PARTS.search(line.text):
+        requested, base, most = map(int, match.groups("0"))
+        used = {"priority-fencing-delay": requested > 0, "pcmk_delay_base": base > 0, "pcmk_delay_max": most > base}
+        settings = [name for name, is_used in used.items() if is_used]
+    length = duration_text(_delay_s(line))
+    text = Phrase("{node|A node} had to wait {length} before fencing", node=line.writer, length=length)
+    if settings:
+        text = Phrase("{what} ({why})", what=text, why=listed(settings))
+    return Statement(text, (fact.id,), distinct_sources(line))
+
+
+def delays_between(incident: Incident, begin_us: int, end_us: int) -> dict[str | None, Event]:
+    """Return each node's line on a fence delay.  The detail log has the longer one, with the settings."""
+    lines = between(events_of(incident, "fencing-delayed"), begin_us - CLOCK_SKEW, end_us)
+    return {line.writer: line for line in sorted(lines, key=lambda line: len(line.text))}
+
+
+def race_statements(incident: Incident, disruption: Disruption) -> Iterator[Statement]:
+    """Yield that two nodes asked to fence each other before either had succeeded, and what chose the winner."""
+    fenced = [fact for fact in disruption.troubles if fact.kind is FactKind.FENCED]
+    if not fenced:
+        return
+    first, end_us = fenced[0], order_of(fenced[0])
+    requests: dict[tuple[str | None, str | None], int] = {}
+    for line in between(events_of(incident, "fencing-requested"), disruption.span[0], end_us):
+        if line.time_us and line.writer != line.node and not is_unfencing(line):
+            requests.setdefault((line.writer, line.node), line.time_us)
+    loser = first.node
+    winner = next((target for asker, target in requests if asker == loser and (target, asker) in requests), None)
+    if winner is None:
+        return
+    nodes = {"winner": winner, "loser": loser}
+    if any(fact.node == winner and order_of(fact) - end_us <= FENCING_PENDING for fact in fenced):
+        yield statement_of(Phrase("{winner} and {loser} fenced each other", **nodes), fenced)
+        return
+    yield statement_of(Phrase("{winner} and {loser} asked to fence each other, and {winner} won", **nodes), [first])
+    delays = delays_between(incident, disruption.span[0], end_us)
+    lead_us = requests[loser, winner] - requests[winner, loser]
+    if _delay_s(delays.get(loser)) > _delay_s(delays.get(winner)):
+        yield delay_statement(delays[loser], first)
+    elif lead_us > CLOCK_SKEW:
+        length = duration_text(lead_us / SECOND)
+        yield statement_of(Phrase("{winner} asked {length} earlier", winner=winner, length=length), [first])
+    else:
+        yield statement_of(Phrase("The logs show no delay that favoured {winner}", winner=winner), [first])
+
+
+def _delay_s(line: Event | None) -> float:
+    match = _DELAY.fullmatch(line.value) if line and line.value else None
+    if match is None:
+        return 0
+    return int(match[1]) / 1000 if match[2] else int(match[1])

@@ -1,0 +1,80 @@
+"""An incident or a piece of planned work, and the outages of services in it."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.grouping import grouped
+from ha_report.facts.model import Fact
+from ha_report.history.time_bounds import Bounds
+
+
+class ServiceOutage(NamedTuple):
+    """A time in which at least one part of a service was down."""
+
+    service: str
+    facts: tuple[Fact, ...]  # the outages of its parts, in order of time
+    begin: Bounds
+    end: Bounds | None  # None: it is not over when the files end
+    length: Bounds  # up to the end of the files; no upper bound if it is not over
+    elapsed: Bounds  # the same, but one that is not over counts as ending with the files
+    includes_planned_stop: bool = False  # see `with_planned_stop()`
+
+
+class Disruption(NamedTuple):
+    """A trouble after a settled time with all that followed from it, or planned work."""
+
+    number: int | None  # of an incident, from 1 in order of time; None for planned work
+    begin: Bounds
+    end_us: int | None  # when the cluster had settled; None if it has not, or if no time is known
+    lasts: bool
+    # Failures, lost nodes and the like, in order of time.
+    troubles: tuple[Fact, ...]
+    outages: tuple[ServiceOutage, ...]  # in order of time
+    facts: tuple[Fact, ...]  # the troubles, outages, moves and fencings, in order of time
+    request: Fact | None  # the change, standby or shutdown that it began with
+
+    @property
+    def is_planned(self) -> bool:
+        """Whether nothing failed, and the cluster did as it was asked or configured to."""
+        return self.number is None
+
+    @property
+    def span(self) -> tuple[int, int]:
+        """The longest period that it may have covered."""
+        return self.begin.earliest_us or self.begin.latest_us or END_OF_TIME, self.end_us or END_OF_TIME
+
+    @property
+    def main_outage(self) -> ServiceOutage | None:
+        """The longest outage; of planned work, the first, as the others only follow from it."""
+        if self.is_planned:
+            return next(iter(self.outages), None)
+        return max(self.outages, key=lambda outage: (outage.end is None, likely_length_us(outage.length)), default=None)
+
+    @property
+    def downtimes(self) -> dict[str, Bounds]:
+        """The total downtime of each service that was down."""
+        by_service = grouped(self.outages, lambda outage: outage.service)
+        return {service: total_length(each.length for each in outages) for service, outages in by_service.items()}
+
+    def downtime_so_far(self, service: str) -> Bounds:
+        """Return the total downtime of a service up to the end of the files."""
+        return total_length(outage.elapsed for outage in self.outages if outage.service == service)
+
+
+def total_length(lengths: Iterable[Bounds]) -> Bounds:
+    """Add up lengths.  The sum has an upper bound only if each of them has."""
+    least_us, most_us, is_bounded = 0, 0, True
+    for length in lengths:
+        least_us += length.earliest_us or 0
+        if length.latest_us is None:
+            is_bounded = False
+        else:
+            most_us += length.latest_us
+    return Bounds(least_us, most_us if is_bounded else None)
+
+
+def likely_length_us(length: Bounds) -> int:
+    """Return the middle of an uncertain length, for comparing it with others."""
+    least_us = length.earliest_us or 0
+    return (least_us + (length.latest_us or least_us)) // 2

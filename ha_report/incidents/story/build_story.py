@@ -1,0 +1,101 @@
+"""Builds the story of an incident: its facts in order of time, with one sentence for similar facts."""
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import time_or_end
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.operations.failure_wording import reported_reason
+from ha_report.cluster.operations.folded_failures import agent_message, lines_of_agent
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_failures import failed_facts
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incidents.story.model import END_STEP_KINDS, FactStep, start_step_kind
+from ha_report.incidents.story.selection import FactBoundary, boundaries
+from ha_report.wording.statements import (
+    describe_end,
+    describe_recurrence,
+    describe_start,
+    displayed_time,
+    group_similar,
+)
+from ha_report.wording.times import are_apart, time_formatter
+
+_USAGE = lazy_compile(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
+_MAX_RESTARTS = 3  # more in a row are summarised in one step
+
+
+@per_incident
+def fact_steps(incident: Incident) -> list[FactStep]:
+    """Return the steps of the incident in order of time, those without a time last.  Only neighbours share a sentence."""
+    story: list[FactStep] = []
+    for (kind, is_end), run in groupby(boundaries(incident), lambda item: (item.fact.kind, item.is_end)):
+        facts = [boundary.fact for boundary in run]
+        if kind is FactKind.RESTARTED:
+            new_steps = _restart_steps(incident, facts)
+        else:
+            new_steps = _boundary_steps(incident, facts, is_end=is_end)
+        story += sorted(new_steps, key=time_or_end)
+    return story
+
+
+def _restart_steps(incident: Incident, facts: Sequence[Fact]) -> Iterator[FactStep]:
+    """Yield one step for a resource that was restarted again and again, and the usual ones for the others."""
+    by_resource_and_node = grouped(facts, lambda fact: (fact.resource, fact.node))
+    for similar in by_resource_and_node.values():
+        if len(similar) > _MAX_RESTARTS:
+            yield FactStep(
+                displayed_time(similar[0]).time_us,
+                "restarted",
+                tuple(similar),
+                describe_recurrence(similar, time_formatter(incident)),
+            )
+    infrequent = [fact for fact in facts if len(by_resource_and_node[fact.resource, fact.node]) <= _MAX_RESTARTS]
+    yield from _boundary_steps(incident, infrequent, is_end=False)
+
+
+def _boundary_steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterator[FactStep]:
+    """Yield the steps for the starts or ends of `facts`.  Outputs show each step's time, so sentences omit exact ones."""
+    for similar in group_similar(facts, by_end=is_end):
+        times = [FactBoundary(fact, is_end).time for fact in similar]
+        first, time = similar[0], times[0]
+        is_exact = all(
+            bounds.width_us is not None and bounds.width_us <= APPROXIMATE_TIME for bounds in times
+        ) and not are_apart(times)
+        formatter = None if is_exact and first.occurrences == 1 else time_formatter(incident)
+        if not is_end:
+            statement = describe_start(incident, [_without_end(fact) for fact in similar], formatter)
+            yield FactStep(
+                time.time_us, start_step_kind(first), tuple(similar), statement, common_reason(incident, similar)
+            )
+        elif end := describe_end(similar, formatter):
+            yield FactStep(time.time_us, END_STEP_KINDS[first.kind], tuple(similar), end)
+
+
+def _without_end(fact: Fact) -> Fact:
+    """Return an outage without its end, which has a step of its own."""
+    return fact._replace(end=None) if fact.kind is FactKind.DOWN else fact
+
+
+def common_reason(incident: Incident, facts: Sequence[Fact]) -> str | None:
+    """Return the reason that the agents gave for failures, if it is the same for all."""
+    if facts[0].kind is not FactKind.FAILED or facts[0].how in ("not running", "timed out"):
+        return None
+    reasons = {_reason(incident, _failures_by_id(incident)[fact.id]) for fact in facts}
+    return reasons.pop() if len(reasons) == 1 else None
+
+
+def _reason(incident: Incident, failure: Failure) -> str | None:
+    reason = reported_reason(incident, failure)
+    if reason and _USAGE.match(reason):
+        texts = [agent_message(event).rstrip(".") for event in lines_of_agent(incident, failure)]
+        return next((text for text in reversed(texts) if text and not _USAGE.match(text)), None)
+    return reason
+
+
+@per_incident
+def _failures_by_id(incident: Incident) -> dict[str, Failure]:
+    return {fact.id: failure for failure, fact in failed_facts(incident).items()}

@@ -1,0 +1,119 @@
+"""Adds the changes to the story; a large batch from one command becomes a single step."""
+
+from collections.abc import Iterator, Sequence
+from heapq import merge
+from typing import NamedTuple
+
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, Change, describe_change
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import END_OF_TIME, time_or_end
+from ha_report.cluster.grouping import grouped, in_runs
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_UPGRADE
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_changes_and_jobs import change_facts
+from ha_report.incidents.story.model import FactStep
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+from ha_report.wording.phrases import format_date_time, listed
+from ha_report.wording.statements import statement_of
+
+_MAX_SEPARATE_STEPS, _MAX_NAMED = 3, 5
+
+
+class _Batch(NamedTuple):
+    kind: str
+    changes: list[Change]
+
+
+def with_change_steps(incident: Incident, story: Sequence[FactStep]) -> list[FactStep]:
+    """Merge the changes into the story of the asked window.
+
+    A step with a time in whole seconds sorts at the end of that second.
+    """
+
+    def sort_key(step: FactStep) -> int:
+        if step.time_us is None:
+            return END_OF_TIME
+        is_rounded = step.kind != "changed" and step.time_us % SECOND == 0
+        return step.time_us + SECOND - 1 if is_rounded else step.time_us
+
+    steps = merge(change_steps(incident), story, key=sort_key)
+    return [step for step in steps if incident.asked.holds(step.time_us)]
+
+
+@per_incident
+def change_steps(incident: Incident) -> list[FactStep]:
+    """Return the steps of the changes in order of time."""
+    batches = _batches(changes_of(incident))
+    single = [change for batch in batches if len(batch.changes) <= _MAX_SEPARATE_STEPS for change in batch.changes]
+    summarised = (
+        (batch.changes, _summary_sentence(batch)) for batch in batches if len(batch.changes) > _MAX_SEPARATE_STEPS
+    )
+    steps = [
+        FactStep(changes[0].time_us, "changed", facts, statement_of(_with_earliest_time(changes[0], sentence), facts))
+        for changes, sentence in (*_merge_across_nodes(single), *summarised)
+        if (facts := tuple(fact for change in changes for fact in _facts_of_change(incident, change)))
+    ]
+    return sorted(steps, key=time_or_end)
+
+
+def _merge_across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change], Phrase]]:
+    """Yield each change with its sentence; the same change on several nodes at once shares one sentence."""
+    for equal_changes in grouped(
+        changes, lambda change: change.what if change.kind in (FILE, PACKAGE, COMMAND) else change
+    ).values():
+        for run in in_runs(equal_changes, lambda run, change: abs(change.time_us - run[0].time_us) <= APPROXIMATE_TIME):
+            nodes = listed(change.node for change in run if change.node)
+            sentence = describe_change(run[0], nodes) if len(run) > 1 else run[0].sentence
+            yield run, sentence
+
+
+def _facts_of_change(incident: Incident, change: Change) -> list[Fact]:
+    """Return the fact for a change; for a reboot, its BOOTED fact."""
+    if change in change_facts(incident):
+        return [change_facts(incident)[change]]
+    return [
+        boot
+        for boot in facts_during(incident, (change.time_us, change.time_us), FactKind.BOOTED)
+        if boot.node == change.node
+    ]
+
+
+def _batches(changes: Sequence[Change]) -> list[_Batch]:
+    """Return the changes of each diff, and the packages and files that changed together on a node."""
+    batches: list[_Batch] = []
+    latest: dict[tuple[object, ...], _Batch] = {}
+    for change in changes:
+        kind = "configuration" if change.kind in CONFIGURATION_KINDS else change.kind
+        max_gap_us = {PACKAGE: ONE_UPGRADE, FILE: ONE_UPGRADE, "configuration": 0}.get(kind, -1)
+        batch = latest.get(key := (kind, change.node, change.user, change.command))
+        if batch is None or change.time_us - batch.changes[-1].time_us > max_gap_us:
+            batches.append(batch := _Batch(kind, []))
+            latest[key] = batch
+        batch.changes.append(change)
+    return batches
+
+
+def _summary_sentence(batch: _Batch) -> Phrase:
+    first = batch.changes[0]
+    names = [*dict.fromkeys(change.subject or change.name_text.rpartition(" ")[2] for change in batch.changes)]
+    name_list = listed(names)
+    if len(names) > _MAX_NAMED:
+        first_names = Phrase.joined(names[:_MAX_NAMED], ", ")
+        name_list = Phrase("{items} and {count} more", items=first_names, count=f"{len(names) - _MAX_NAMED:,}")
+    arguments = {"user": first.user, "names": name_list, "node": first.node}
+    if batch.kind == PACKAGE:
+        what = Phrase("{user|Someone} changed the packages {names} on {node}", **arguments)
+    elif batch.kind == FILE:
+        what = Phrase("The files {names} were changed on {node}", **arguments)
+    else:
+        what = Phrase("{user|Someone} changed the configuration of {names}", **arguments)
+    return what
+
+
+def _with_earliest_time(change: Change, sentence: Phrase) -> Phrase:
+    if change.since_us is None or change.kind not in (*CONFIGURATION_KINDS, "ticket"):
+        return sentence
+    return Phrase("{change}, at some time since {time}", change=sentence, time=format_date_time(change.since_us))

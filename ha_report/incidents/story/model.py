@@ -1,0 +1,93 @@
+"""A step of the story, and its kinds as report.json names them."""
+
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Source
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.absences import Onset
+from ha_report.translation import Phrase
+from ha_report.wording.statements import Statement
+
+_ERROR_KINDS = frozenset({
+    "failed", "failed-often", "agent-error", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",
+    "down-for-good", "not-seen", "panic", "watchdog", "abrupt", "no-quorum", "link-down", "daemon-died",
+    "ping-lost", "fencing-notified",
+})  # fmt: skip
+_RECOVERY_KINDS = frozenset({"started", "restarted", "promoted", "back", "whole", "fenced", "link-up", "ping-back"})
+_ABSENCE_STEP_KINDS = {
+    Onset.REQUEST: "shutdown",
+    Onset.FENCED: "fenced-alive",
+    Onset.CUT_OFF: "cut-off",
+    Onset.UNKNOWN: "left",
+}
+_START_STEP_KINDS = {
+    FactKind.RAN: "started",
+    FactKind.UNSEEN: "not-seen",
+    FactKind.RAN_TWICE: "double",
+    FactKind.BANNED: "barred",
+    FactKind.CLEANED_UP: "cleaned",
+}
+END_STEP_KINDS = {
+    FactKind.RAN: "stopped",
+    FactKind.PROMOTED: "demoted",
+    FactKind.ABSENT: "back",
+    FactKind.SPLIT: "whole",
+    FactKind.LINK_DOWN: "link-up",
+    FactKind.PING_LOST: "ping-back",
+    FactKind.STANDBY: "standby-ended",
+    FactKind.MAINTENANCE: "maintenance-ended",
+}
+
+
+class FactStep(NamedTuple):
+    """One entry of the story: facts of one kind that began or ended together."""
+
+    time_us: int | None
+    kind: str
+    facts: tuple[Fact, ...]
+    statement: Statement
+    reason: str | None = None  # of a failure, in the agent's words
+
+    @property
+    def severity(self) -> str:
+        """Return "error" for a problem, "good" for something that works again, else "notice"."""
+        if self.kind in _ERROR_KINDS:
+            return "error"
+        return "good" if self.kind in _RECOVERY_KINDS else "notice"
+
+    @property
+    def node(self) -> str | None:
+        """The node that it is about, if that is a single one."""
+        nodes = {fact.node for fact in self.facts}
+        return nodes.pop() if len(nodes) == 1 else None
+
+    @property
+    def source(self) -> Source | None:
+        """A line that shows it."""
+        return next(iter(self.statement.sources), None)
+
+    @property
+    def sentence(self) -> Phrase:
+        """The statement with its reason."""
+        text = self.statement.text
+        if self.reason:
+            return Phrase("{what} ({why})", what=text, why=self.reason)
+        return text
+
+
+def start_step_kind(fact: Fact) -> str:
+    """Return the kind of the step in which a fact begins."""
+    suffix = "-often" if fact.occurrences > 1 else ""
+    if fact.kind is FactKind.FAILED:
+        special: dict[str | None, str] = {"timed out": "timed-out", "reported": "agent-error"}
+        return special.get(fact.how, f"failed{suffix}")
+    if fact.kind is FactKind.FENCING_FAILED:
+        return f"not-fenced{suffix}"
+    if fact.kind is FactKind.ABSENT:
+        onset = Onset(fact.how)
+        return fact.detail or _ABSENCE_STEP_KINDS.get(onset, onset.value)
+    if fact.kind is FactKind.DOWN and fact.lasts:
+        return "down-for-good"
+    if fact.kind is FactKind.MOVED and fact.how == "found":
+        return "seen-elsewhere"
+    return _START_STEP_KINDS.get(fact.kind, fact.kind.value)

@@ -1,0 +1,158 @@
+"""Selects and orders the starts and ends of facts for the story, leaving out those that another step implies."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import BRIEF_OUTAGE, ROUNDING
+from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of
+from ha_report.facts.effects import INTENDED_DOWNTIME, TRANSFERS, is_recovery
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.absences import Onset
+from ha_report.history.model import PeriodCause
+from ha_report.history.time_bounds import Bounds, last_of
+from ha_report.wording.statements import displayed_time
+
+# Within one instant, causes come before their effects.
+_KIND_ORDER = (
+    FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.CLEANED_UP, FactKind.FENCING_NOTIFIED, FactKind.DAEMON_DIED,
+    FactKind.PING_LOST, FactKind.LINK_DOWN, FactKind.SPLIT, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.FAILED,
+    FactKind.BANNED, FactKind.HELD, FactKind.DOWN, FactKind.UNSEEN, FactKind.DC, FactKind.FENCING_REQUESTED, FactKind.DEVICE_TRIED, FactKind.FENCING_FAILED,
+    FactKind.FENCED, FactKind.FENCING_CONFIRMED, FactKind.RAN, FactKind.MOVED, FactKind.RESTARTED, FactKind.RAN_TWICE, FactKind.PROMOTED,
+)  # fmt: skip
+_ALWAYS_INCLUDED = (
+    FactKind.DAEMON_DIED, FactKind.FENCING_NOTIFIED,
+    FactKind.FAILED, FactKind.RAN_TWICE, FactKind.SPLIT, FactKind.NO_QUORUM, FactKind.FENCING_REQUESTED, FactKind.FENCING_FAILED, FactKind.FENCED,
+    FactKind.FENCING_CONFIRMED,
+)  # fmt: skip
+_OFTEN_ROUTINE = (FactKind.DEVICE_TRIED, FactKind.CLEANED_UP, FactKind.HELD, FactKind.BANNED, FactKind.DC)
+_START_KINDS = (FactKind.RAN, *TRANSFERS)
+
+
+class FactBoundary(NamedTuple):
+    """The start or the end of a fact."""
+
+    fact: Fact
+    is_end: bool = False
+
+    @property
+    def time(self) -> Bounds:
+        """The bounds of its time."""
+        if self.is_end and self.fact.end:
+            return self.fact.end
+        return displayed_time(self.fact)
+
+
+def boundaries(incident: Incident) -> list[FactBoundary]:
+    """Return the boundaries that the story includes, in order of time; those without a time come last."""
+    selected = [
+        *map(FactBoundary, facts_of(incident, *_ALWAYS_INCLUDED)),
+        *map(FactBoundary, filter(_is_notable, facts_of(incident, *_OFTEN_ROUTINE))),
+        *(
+            boundary
+            for boundary in _resource_boundaries(incident)
+            if boundary.fact.resource and is_user_service(incident, boundary.fact.resource)
+        ),
+        *_node_boundaries(incident),
+        *_ping_boundaries(incident),
+        *_mode_boundaries(incident),
+    ]
+    failure_lines = {
+        (fact.time_us, source.file): source.line
+        for fact in facts_of(incident, FactKind.FAILED)
+        for source in fact.sources
+    }
+    return sorted(selected, key=lambda boundary: _sort_key(incident, boundary, failure_lines))
+
+
+def _sort_key(
+    incident: Incident, boundary: FactBoundary, failure_lines: dict[tuple[int | None, str], int]
+) -> tuple[int, int]:
+    """Return the sort key.  Many logs have no fractions of a second, so the line decides whether a start preceded a failure."""
+    fact, time_us = boundary.fact, boundary.time.time_us
+    rank = _KIND_ORDER.index(fact.kind)
+    is_start = fact.kind in _START_KINDS and not boundary.is_end
+    if is_start and any(source.line < failure_lines.get((time_us, source.file), 0) for source in fact.sources[:1]):
+        rank = _KIND_ORDER.index(FactKind.FAILED) - 1
+    elif boundary.is_end and fact.kind in (FactKind.RAN, FactKind.PROMOTED) and fact.time_us != time_us:
+        rank = _KIND_ORDER.index(FactKind.DOWN)
+    elif fact.kind is FactKind.BANNED and fact.follows and time_us is not None:
+        time_us = last_of(time_us, fact_with_id(incident, fact.follows).time_us)
+    if time_us is None:
+        return END_OF_TIME, rank
+    return time_us, rank
+
+
+def _is_notable(fact: Fact) -> bool:
+    """Say whether a fact of the kinds that are often routine is worth a step."""
+    if fact.kind is FactKind.DEVICE_TRIED:
+        return fact.how == "failed"
+    if fact.kind is FactKind.CLEANED_UP:
+        return fact.follows is not None
+    if fact.kind is FactKind.HELD:
+        return fact.how == "blocked" and fact.follows is not None
+    return fact.how != "constraint" and fact.begin.earliest_us is not None
+
+
+def _resource_boundaries(incident: Incident) -> Iterator[FactBoundary]:
+    """Yield moves and outages, and the starts and stops that are part of neither."""
+    transfers = facts_of(incident, *TRANSFERS)
+    outages = [fact for fact in facts_of(incident, FactKind.DOWN, FactKind.UNSEEN) if _needs_step(incident, fact)]
+    yield from map(FactBoundary, (*transfers, *outages))
+    starts = {(fact.resource, fact.node, fact.end) for fact in transfers}
+    starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(incident, FactKind.RAN_TWICE)}
+    stops = {(fact.resource, fact.begin.latest_us) for fact in (*transfers, *outages)}
+    for run in facts_of(incident, FactKind.RAN, FactKind.PROMOTED):
+        if run.how == "started" and (
+            run.kind is FactKind.PROMOTED or (run.resource, run.node, run.begin) not in starts
+        ):
+            yield FactBoundary(run)
+        if run.end and run.end.latest_us and (run.resource, run.end.latest_us) not in stops:
+            yield FactBoundary(run, is_end=True)
+
+
+def _needs_step(incident: Incident, outage: Fact) -> bool:
+    """Say whether the start of an outage gets a step: not if the resource may never have run, or just moved."""
+    if outage.node is None or outage.time_us is None or outage.how in INTENDED_DOWNTIME:
+        return False
+    if outage.kind is FactKind.UNSEEN:
+        return outage.lasts and outage.how in (PeriodCause.FAILURE.value, PeriodCause.LOST_NODE.value)
+    return not facts_following(incident, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > BRIEF_OUTAGE
+
+
+def _node_boundaries(incident: Incident) -> Iterator[FactBoundary]:
+    """Yield the losses and returns of nodes and links.  The fencing of a running node has its own step."""
+    for fact in facts_of(incident, FactKind.ABSENT, FactKind.LINK_DOWN, FactKind.SPLIT):
+        if fact.length.latest_us is not None and fact.length.latest_us < ROUNDING and fact.how == Onset.LEFT.value:
+            continue  # corosync formed two memberships in a row
+        is_fenced = fact.how in (Onset.FENCED.value, Onset.UNKNOWN.value) and facts_following(
+            incident, fact, FactKind.FENCED
+        )
+        is_departure_unknown = fact.how == Onset.UNKNOWN.value and fact.begin.earliest_us is None
+        if not (fact.kind is FactKind.SPLIT or is_fenced or is_departure_unknown):
+            yield FactBoundary(fact)
+        if is_recovery(incident, fact) and not is_departure_unknown:
+            yield FactBoundary(fact, is_end=True)
+
+
+def _ping_boundaries(incident: Incident) -> Iterator[FactBoundary]:
+    """Yield when a log shows that a node lost its ping target, and reached it again."""
+    for fact in facts_of(incident, FactKind.PING_LOST):
+        if fact.how == "fell":
+            yield FactBoundary(fact)
+        if fact.end and fact.end.latest_us:
+            yield FactBoundary(fact, is_end=True)
+
+
+def _mode_boundaries(incident: Incident) -> Iterator[FactBoundary]:
+    """Yield when standby and maintenance mode began and ended, unless a change says who did that."""
+    change_times = {fact.time_us for fact in facts_of(incident, FactKind.CHANGED)}
+    statuses = {snapshot.file for snapshot in incident.snapshots}
+    for fact in facts_of(incident, FactKind.STANDBY, FactKind.MAINTENANCE):
+        is_logged = any(source.file not in statuses for source in fact.sources[:1])
+        if fact.time_us not in change_times and (is_logged or fact.begin.earliest_us):
+            yield FactBoundary(fact)
+        if fact.end and fact.end.time_us not in change_times:
+            yield FactBoundary(fact, is_end=True)

@@ -1,0 +1,120 @@
+"""Turns troubles and outages into the pieces that incidents are put together from."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP, ROUNDING, SETTLED, WIDEST_RANGE
+from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
+from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.absences import Onset
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.client_services import family_of
+from ha_report.incidents.model import ServiceOutage
+
+MEMBERSHIP = None  # the subject of all troubles of nodes, their links and their fencing
+_FENCINGS = (FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
+_NODE_TROUBLES = (
+    FactKind.LINK_DOWN, FactKind.PING_LOST, FactKind.HUNG, FactKind.DAEMON_DIED, FactKind.SPLIT, FactKind.ABSENT,
+    *_FENCINGS, FactKind.FENCING_NOTIFIED,
+)  # fmt: skip
+# A cluster can settle without a node or a link, but not while one of these holds.
+_UNSETTLING = (FactKind.SPLIT, FactKind.FENCING_FAILED, FactKind.RAN_TWICE)
+
+
+class TroublePiece(NamedTuple):
+    """A trouble or an outage.  Pieces belong together if they share a fact, or a subject at about the same time."""
+
+    begin_us: int  # END_OF_TIME if it is not known
+    end_us: int
+    subjects: frozenset[str | None]  # families of resources, and MEMBERSHIP
+    shared: Sequence[Fact]
+    trouble: Fact | None = None
+    outage: ServiceOutage | None = None
+    lasts: bool = False
+
+
+def trouble_pieces(incident: Incident) -> list[TroublePiece]:
+    """Return a piece for each failure, and for each trouble of nodes."""
+    pieces = [_resource_piece(incident, fact) for fact in facts_of(incident, FactKind.FAILED)]
+    failures = TimeIndex(pieces, lambda piece: (piece.begin_us, piece.end_us))
+    pieces += [_resource_piece(incident, fact) for fact in facts_of(incident, FactKind.RAN_TWICE)]
+    node_troubles = filter(_is_trouble, facts_of(incident, *_NODE_TROUBLES))
+    return pieces + [_node_piece(incident, fact, failures) for fact in node_troubles]
+
+
+def outage_piece(incident: Incident, outage: ServiceOutage) -> TroublePiece:
+    """Return the piece for an outage."""
+    return TroublePiece(
+        begin_us=onset_us(outage.begin),
+        end_us=(outage.end and outage.end.time_us) or END_OF_TIME,
+        subjects=frozenset({family_of(incident, outage.service)}),
+        shared=outage.facts,
+        outage=outage,
+        lasts=outage.end is None,
+    )
+
+
+def onset_us(begin: Bounds) -> int:
+    """Return the earliest time at which something began, unless that bound is too loose to mean anything."""
+    if begin.earliest_us and begin.latest_us and begin.latest_us - begin.earliest_us <= WIDEST_RANGE:
+        return begin.earliest_us
+    return begin.time_us or END_OF_TIME
+
+
+def _resource_piece(incident: Incident, fact: Fact) -> TroublePiece:
+    name, span = str(fact.resource), (order_of(fact), fact.span[1])
+    shared = _outages_of(incident, name).overlapping(*span)
+    if fact.kind is FactKind.RAN_TWICE:
+        shared.append(fact)
+    return TroublePiece(
+        *span,
+        subjects=frozenset({family_of(incident, name) if is_user_service(incident, name) else MEMBERSHIP}),
+        shared=shared,
+        trouble=fact,
+        lasts=fact.lasts,
+    )
+
+
+@per_incident
+def _outages_of(incident: Incident, resource: str) -> TimeIndex[Fact]:
+    outages = facts_of_resource(incident, resource, *OUTAGES)
+    counted = (fact for fact in outages if fact.follows or fact.kind is not FactKind.UNSEEN)
+    return TimeIndex(counted, lambda fact: fact.span)
+
+
+def _is_trouble(fact: Fact) -> bool:
+    """Say whether a fact about nodes shows that something went wrong."""
+    if fact.kind is not FactKind.ABSENT:
+        return True
+    if fact.how == Onset.UNKNOWN.value:  # a node that joined late, unless it is still away
+        return fact.lasts
+    if fact.how == Onset.LEFT.value and fact.length.latest_us is not None:  # perhaps two memberships in a row
+        return fact.length.latest_us >= ROUNDING
+    return fact.how != Onset.REQUEST.value
+
+
+def _node_piece(incident: Incident, fact: Fact, failures: TimeIndex[TroublePiece]) -> TroublePiece:
+    """Return the piece for a trouble of nodes.  It shares the subjects of what failed on them at that time."""
+    begin_us = onset_us(fact.begin)
+    end_us = fact.span[1] if fact.kind in _UNSETTLING else order_of(fact)
+    around = begin_us - SETTLED, order_of(fact) + SETTLED
+    shared = [*with_effects(incident, [fact]), *facts_during(incident, around, FactKind.STALLED)]
+    if fact.kind in (FactKind.PING_LOST, FactKind.DAEMON_DIED):
+        stopped = facts_during(incident, (begin_us, end_us + ATTRIBUTE_TO_STOP), *OUTAGES)
+        shared += [outage for outage in stopped if outage.node == fact.node and order_of(outage) >= begin_us]
+    subjects: set[str | None] = {MEMBERSHIP}
+    for piece in failures.overlapping(*around):
+        if piece.trouble and fact.node in (None, piece.trouble.node):
+            subjects |= piece.subjects
+    return TroublePiece(
+        begin_us=begin_us,
+        end_us=end_us,
+        subjects=frozenset(subjects),
+        shared=[effect for effect in shared if effect.kind is not FactKind.STALLED or effect.how == "paused"],
+        trouble=fact,
+        lasts=fact.lasts and fact.kind in _UNSETTLING,
+    )

@@ -1,0 +1,183 @@
+"""Reads whole messages from a range of lines of one log."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import PurePosixPath
+
+from ha_report.cluster.cluster_data import Window
+from ha_report.cluster.model.core import Evidence, LineFields
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.logs.reader.line_times import LineTimes, Trace
+from ha_report.logs.reader.message import LogMessage, is_cluster_program, text_and_level
+from ha_report.times import SECOND
+
+LineFilter = Callable[[str], object]  # says whether a message is wanted, given its first line
+MAX_MESSAGE_LINES = 500  # further lines make another message
+_MAX_SEARCHED_LINES = 4096
+_TAG = lazy_compile(r" ([^\s\[]{1,80})\[\d+\]: ")
+# What follows the header in the later lines of a stack trace or a report.
+_CONTINUES = lazy_compile(r"\]: (?:[ \t]|#011|Caused by: |[\w$.]+(?:Error|Exception)(?::|$))")
+# Most lines of a system log: no agent, and no level.  systemd logs as "(name)" before it runs a unit's program.
+_PLAIN_LINE = lazy_compile(
+    r"(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* (?P<host>[\w.-]+) (?P<program>\w[\w./-]*|\(\S+\))"
+    r"(?:(?<=\))(?:\[\d+\])?: |\[\d+\]: (?![\s<]|[A-Za-z]+ ?:|\[\d*\]:))"
+)
+_PADDING_PROGRAMS = ("sbd", "sudo")  # like the cluster and its agents, they indent the first word of any message
+_LOCALHOST = "localhost"
+
+
+def short_host(name: str) -> str:
+    """Return what the spellings of a host's name have in common."""
+    return name if name[:1].isdigit() else name.partition(".")[0].lower()
+
+
+def few_repeats(most: int) -> LineFilter:
+    """Return a filter that lets `most` of the lines pass that differ only in their digits."""
+    counts: Counter[bytes] = Counter()
+
+    def is_wanted(line: str) -> bool:
+        letters = line[:MAX_QUOTE_LENGTH].encode().translate(None, b"0123456789")
+        counts[letters] += 1
+        return counts[letters] <= most
+
+    return is_wanted
+
+
+@dataclass(frozen=True)
+class MessageParser:
+    """Makes messages of the lines of a cluster's logs."""
+
+    fields_of: Callable[[str], LineFields]
+    nodes: Mapping[str, str]  # by `short_host`
+
+    def messages_in(
+        self, log: LineTimes, numbers: range, period: Window, wanted: LineFilter | None, direction: int
+    ) -> Iterator[LogMessage]:
+        """Yield the messages of a period that begin in some lines; they may end after them."""
+        if log.is_of_one_service(numbers.start):
+            wanted = None
+        span = log.span_of(numbers, 0)
+        is_inside = span is not None and period.holds(span[0]) and period.holds(span[1])
+        for number, text in zip(numbers[::direction], log.file.lines(numbers)[::direction], strict=True):
+            # Dating a line costs more than a filter, but a filter that counts must not see other periods.
+            if not (is_inside or period.holds(log.written_time(number))) or (wanted and not wanted(text)):
+                continue
+            time_us = log.written_time(number)
+            if time_us is None or not period.holds(time_us) or _continues_behind_header(log, number, text):
+                continue
+            for lines in self._lines_from(log, Evidence(log.file.name, number, text)):
+                message = self.message_of(log, time_us, lines)
+                if message.text or not log.trace_at(number):
+                    yield message
+
+    def _lines_from(self, log: LineTimes, first: Evidence) -> Iterator[list[Evidence]]:
+        """Yield the lines of a message, and of those after it that have no time of their own."""
+        lines = [first]
+        for number in range(first.line + 1, log.section_at(first.line).numbers.stop):
+            text, has_time = log.file.line(number), log.written_time(number) is not None
+            if has_time and not _continues_behind_header(log, number, text):
+                break
+            if not text.strip() or text.startswith("-- "):  # journalctl's remarks
+                continue
+            if len(lines) == MAX_MESSAGE_LINES or not (has_time or self._lacks_header(text)):
+                yield lines
+                lines = []
+            lines.append(Evidence(first.file, number, text))
+        yield lines
+
+    def _lacks_header(self, text: str) -> bool:
+        return text[0].isspace() or not is_cluster_program(self.fields_of(text[:MAX_QUOTE_LENGTH]).program)
+
+    def message_of(self, log: LineTimes, time_us: int, lines: Sequence[Evidence]) -> LogMessage:
+        """Return the message in some lines of a log."""
+        if trace := log.trace_at(lines[0].line):
+            return _message_of_trace(log, trace, time_us, lines)
+        first, origin = lines[0].text, log.section_at(lines[0].line).origin
+        fields = self._fields_in(first)
+        node = self._node_of(log, fields.node)
+        if node in self.nodes.values() or not log.is_of_one_service(lines[0].line):
+            program, text = fields.program, fields.message
+        else:  # a service's own log, whose first words only look like a host and a program
+            origin = origin or log.file.name
+            node, program, text = None, PurePosixPath(origin).name, first
+        level = None
+        if not is_cluster_program(program):
+            text, level = text_and_level(text)
+        if len(lines) > 1:
+            text = "\n".join((text, *(_continuation(line.text) for line in lines[1:])))
+        return LogMessage(
+            time_us=time_us,
+            node=node or log.file.node,
+            program=program,
+            resource=fields.resource,
+            level=fields.level or level,
+            text=text,
+            lines=tuple(lines),
+            origin=origin,
+        )
+
+    def _fields_in(self, line: str) -> LineFields:
+        if plain := _PLAIN_LINE.match(line):
+            return LineFields(line[plain.end() :].rstrip(), plain["host"], plain["program"])
+        fields = self.fields_of(line[:MAX_QUOTE_LENGTH])
+        return fields._replace(message=after_header(line, fields))
+
+    def _node_of(self, log: LineTimes, host: str | None) -> str | None:
+        if host is None or host in self.nodes.values():
+            return host
+        name = short_host(host)
+        return log.file.node if name == _LOCALHOST else self.nodes.get(name, host)
+
+
+def _message_of_trace(log: LineTimes, trace: Trace, time_us: int, lines: Sequence[Evidence]) -> LogMessage:
+    text, level = trace.entry_of([line.text for line in lines])
+    return LogMessage(
+        time_us=time_us,
+        node=log.writer_of_trace(trace.path, time_us),
+        program=PurePosixPath(trace.path).name.removesuffix(".old"),
+        resource=None,
+        level=level,
+        text=text,
+        lines=tuple(lines),
+        origin=trace.path,
+    )
+
+
+def may_have_words(log: LineTimes, numbers: range, words: Sequence[str]) -> bool:
+    """Say whether a message that begins in some lines may have one of `words`; a long range is not searched."""
+    if not words or len(numbers) > _MAX_SEARCHED_LINES:
+        return True
+    text, after = "\n".join(log.file.lines(numbers)).lower(), numbers.stop
+    if any(word in text for word in words):
+        return True
+    return log.written_time(after) is None or _continues_behind_header(log, after, log.file.line(after))
+
+
+def after_header(line: str, fields: LineFields) -> str:
+    """Return the message of a line, with a label such as "bind:" that the parser of headers takes for a level."""
+    tag = None if fields.level else _TAG.search(line, 0, MAX_QUOTE_LENGTH)
+    if tag and tag[1] == fields.program:
+        return line[tag.end() :].strip()
+    if len(line) > MAX_QUOTE_LENGTH:
+        return line[max(line.rfind(fields.message, 0, MAX_QUOTE_LENGTH), 0) :]
+    return fields.message
+
+
+def _continuation(line: str) -> str:
+    tag = None if line[0].isspace() else _TAG.search(line, 0, MAX_QUOTE_LENGTH)
+    return line[tag.end() :].rstrip() if tag else line.strip()
+
+
+def _continues_behind_header(log: LineTimes, number: int, text: str) -> bool:
+    """Say whether a line of a system log continues what the same process wrote in the line above."""
+    if number == 1 or not _CONTINUES.match(text, text.find("]: "), MAX_QUOTE_LENGTH):
+        return False
+    tag = _TAG.search(text, 0, MAX_QUOTE_LENGTH)
+    if tag is None or is_cluster_program(tag[1]) or tag[1].endswith(")") or tag[1] in _PADDING_PROGRAMS:
+        return False
+    above_us, time_us = log.written_time(number - 1), log.written_time(number)
+    if above_us is None or time_us is None:
+        return False
+    return tag[0] in log.file.line(number - 1) and abs(time_us - above_us) <= SECOND

@@ -1,0 +1,171 @@
+"""Merges the logs of all nodes in order of time, and reads only the lines of the period that is asked for.
+
+One heap holds messages, and ranges of lines under the earliest time that they can contain.  A range that comes to the
+top is halved, or read if it is short.  So a period is found by bisection, also in a log whose clock was set back.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from heapq import heappop, heappush
+from itertools import count
+from math import inf
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ALL_TIMES, Incident, Window, per_incident
+from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.model.core import Evidence, LineFields, Source
+from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, LINES_SLIGHTLY_OUT_OF_ORDER
+from ha_report.logs.reader.input_logs import InputLog, input_logs
+from ha_report.logs.reader.line_times import LineTimes, overlaps
+from ha_report.logs.reader.log_text import LineFilter, MessageParser, may_have_words, short_host
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.twins import without_twins
+
+_SHORT_RANGE = 64  # lines that are read rather than halved
+_FIRST_RANGES = 16  # into which a log is cut before its order is relied on
+
+
+class _Range(NamedTuple):
+    log: LineTimes
+    numbers: range
+
+
+class UndatedPart(NamedTuple):
+    """A log without times, in a file that holds several logs."""
+
+    file: str
+    numbers: range  # from its heading on
+    origin: str
+
+    @property
+    def label(self) -> str:
+        """Where it begins, and its path on the node."""
+        return f"{self.file}:{self.numbers.start} ({self.origin})"
+
+
+class LogReader:
+    """The messages of some logs."""
+
+    def __init__(
+        self,
+        logs: Sequence[InputLog],
+        fields_of: Callable[[str], LineFields],
+        nodes: Iterable[str],
+        disorder_us: int = LINES_OUT_OF_ORDER,
+    ) -> None:
+        """A line is found even if it is `disorder_us` earlier or later than those around it."""
+        self.logs = {log.name: log for log in logs}
+        self._parser = MessageParser(fields_of, {short_host(node): node for node in nodes})
+        self._opened: dict[str, LineTimes] = {}
+        self._disorder_us = disorder_us
+
+    def messages(
+        self,
+        period: Window = ALL_TIMES,
+        nodes: Collection[str] = (),
+        *,
+        files: Collection[str] | None = None,
+        wanted: LineFilter | None = None,
+        near_words: Sequence[str] = (),
+        backwards: bool = False,
+        most_lines: float = inf,
+    ) -> Iterator[LogMessage]:
+        """Yield the messages of a period in order of time, each once.  Lines are read as they are asked for.
+
+        `wanted` sees the first line of a message before it is parsed, which makes it cheaper than a later filter.
+        It is not asked about the lines of a service's own log, which do not name their program.
+        With `near_words`, which are in lower case, stretches of a log that have none of them are passed over.
+        Reading ends after about `most_lines`, wanted or not.
+        """
+        logs = [log for log in self.logs.values() if (files is None or log.name in files) and log.covers(period, nodes)]
+        self._opened |= {log.name: log.open() for log in logs}
+        messages = self._in_order(
+            [log.open() for log in logs], period, wanted, near_words, -1 if backwards else 1, most_lines
+        )
+        of_nodes = (message for message in messages if not nodes or message.node in nodes)
+        return without_twins(of_nodes, backwards=backwards)
+
+    def time_of(self, source: Source) -> int | None:
+        """Return the time of a line; None if it is in no log, or has no time."""
+        log = self.logs.get(source.file)
+        if log is None or not 1 <= source.line <= log.open().file.length:
+            return None
+        return log.open().time_of_line(source.line)
+
+    def message_of(self, lines: Sequence[Evidence], time_us: int) -> LogMessage:
+        """Return the message in some lines of a log.  Their text may have been masked since they were read."""
+        return self._parser.message_of(self.logs[lines[0].file].open(), time_us, lines)
+
+    def problems(self) -> list[str]:
+        """Return what went wrong with the logs that were read."""
+        return [f"{name}: {remark}" for name, log in self._opened.items() for remark in log.file.remarks]
+
+    def undated_parts(self) -> list[UndatedPart]:
+        """Return each service's own log that was passed over, as it has no times."""
+        return [
+            UndatedPart(name, numbers, origin)
+            for name, log in self._opened.items()
+            for numbers, origin in log.sections
+            if origin
+            and origin[0] == "/"
+            and any(log.file.lines(numbers)[1:])
+            and not any(map(log.written_time, numbers))
+        ]
+
+    def _in_order(
+        self,
+        logs: Iterable[LineTimes],
+        period: Window,
+        wanted: LineFilter | None,
+        words: Sequence[str],
+        direction: int,
+        lines_left: float,
+    ) -> Iterator[LogMessage]:
+        heap: list[tuple[float, int, _Range | LogMessage]] = []
+        serial = count()
+
+        def add(log: LineTimes, numbers: range, parts: int) -> None:
+            for part, span in self._parts_in(period, log, numbers, parts, words):
+                earliest = min(direction * span[0], direction * span[1])
+                heappush(heap, (earliest, -next(serial), _Range(log, part)))
+
+        for log in logs:
+            for section in log.sections_in(period):
+                add(log, section.numbers, _FIRST_RANGES)
+        while heap:
+            entry = heappop(heap)[2]
+            if isinstance(entry, LogMessage):
+                yield entry
+            elif lines_left > 0 and len(entry.numbers) > _SHORT_RANGE:
+                add(entry.log, entry.numbers, 2)
+            elif lines_left > 0:
+                lines_left -= len(entry.numbers)
+                for message in self._parser.messages_in(entry.log, entry.numbers, period, wanted, direction):
+                    heappush(heap, (direction * message.time_us, next(serial), message))
+
+    def _parts_in(
+        self, period: Window, log: LineTimes, numbers: range, parts: int, words: Sequence[str]
+    ) -> Iterator[tuple[range, tuple[float, float]]]:
+        """Cut a range into `parts`, and yield those that may have lines of a period, each with the bounds of its times."""
+        size = max(len(numbers) // parts + 1, _SHORT_RANGE // 2)
+        for part in log.file.cut(numbers, size):
+            span = log.span_of(part, self._disorder_us)
+            if (span is None or overlaps(span, period)) and may_have_words(log, part, words):
+                yield part, span or (-inf, inf)
+
+
+@per_incident
+def log_reader(incident: Incident) -> LogReader:
+    """Return the reader for reports.  Of a very large compressed log, it has only the lines around the events."""
+    logs = input_logs(incident, unpacks_all=False)
+    return LogReader(logs, incident.fields_of, nodes_of(incident), LINES_SLIGHTLY_OUT_OF_ORDER)
+
+
+@per_incident
+def thorough_log_reader(incident: Incident) -> LogReader:
+    """Return the reader that has every line, whatever that costs."""
+    return LogReader(input_logs(incident, unpacks_all=True), incident.fields_of, nodes_of(incident))
+
+
+def nodes_of(incident: Incident) -> list[str]:
+    """Return the nodes of the cluster, and other hosts whose files were given."""
+    return sorted({*known_nodes(incident), *(entry.node for entry in incident.inputs if entry.node)})

@@ -1,0 +1,139 @@
+"""A message of any log, and how its text and level are read: plain, JSON or logfmt."""
+
+import json
+import re
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.files.safe_regex import lazy_compile
+
+_LEVEL_WORDS = {
+    "crit": "emerg emergency alert crit critical fatal panic severe",
+    "error": "err error",
+    "warning": "warn warning",
+    "notice": "notice note",
+    "info": "info information",
+    "debug": "debug trace",
+}
+_LEVELS = {word: level for level, words in _LEVEL_WORDS.items() for word in words.split()}
+_ANY_LEVEL = "|".join(_LEVELS)
+# A word is a level if it is in capitals or in brackets, or opens the message with a colon.
+_LEVEL = lazy_compile(rf"\b({_ANY_LEVEL.upper()})\b|[\[<:]((?i:{_ANY_LEVEL})) ?[\]>]|^((?i:{_ANY_LEVEL})):")
+_LEVEL_COLUMNS = 80
+_LEVEL_KEYS = ("level", "lvl", "severity", "levelname", "log.level", "@level")
+_TEXT_KEYS = ("msg", "message", "@message", "event")
+_ERROR_KEYS = ("error", "err", "exception", "reason")
+_HEADER_KEYS = frozenset("t ts time timestamp @timestamp caller pid hostname stacktrace stack".split())
+_LOGFMT_START = lazy_compile(r"(?:t|ts|time|timestamp|level|lvl|msg)=")
+_LOGFMT_PAIR = lazy_compile(r'([\w.@-]+)=(?:"((?:[^"\\]|\\.)*)"|(\S*))\s*')
+# A program's own time, which the header of the system log or the column of times repeats.
+_OWN_TIME = lazy_compile(
+    r"(?:[\d\[/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d)T){0,30}?(?<![\d:])\d?\d:\d\d:\d\d(?:[.,]\d+)?"
+    r"(?:Z| ?[+-]\d\d:?\d\d| UTC| GMT)?(?: \d{4}\b)?\]?[:,|]?\s+(?=\S)"
+)
+_ESCAPED_BLANKS = lazy_compile(r"(?:#01[12])+")  # rsyslog's tab and newline
+_VARYING = lazy_compile(r"(?=[\da-f])(?<!rc=)(?<!status=)(?:\b(?:0x)?[a-f]{0,8}\d[\da-f]*\b|\d+)")
+_SHAPE_LENGTH = 400  # characters that are compared
+CLUSTER_PROGRAMS = r"(?:pacemaker[\w-]*|corosync|crmd|pengine|tengine|lrmd|attrd|cib|stonith(?:d|-ng)|ccm|heartbeat|openais|crm_\w+|cibadmin)\b"
+
+
+class LogMessage(NamedTuple):
+    """What a program logged at once, in one line or several.  Nothing in it is masked or escaped."""
+
+    time_us: int
+    node: str | None
+    program: str | None
+    resource: str | None  # for which an agent wrote it
+    level: str | None  # "crit", "error", "warning", "notice", "info" or "debug"
+    text: str  # without the header; a newline stands between its lines
+    lines: tuple[Evidence, ...]
+    twins: tuple[Source, ...] = ()  # where other logs have the same message
+    origin: str | None = None  # the path of a service's own log, or the unit whose status shows the message
+
+    @property
+    def source(self) -> Source:
+        """Its first line."""
+        return Source(self.lines[0].file, self.lines[0].line)
+
+    @property
+    def shape(self) -> tuple[str | None, str]:
+        """What its repeats have in common: the program, and the text without numbers other than exit codes."""
+        return self.program, shape_of(self.text)
+
+    @property
+    def is_from_cluster(self) -> bool:
+        """Whether a daemon or a tool of Pacemaker, corosync or Heartbeat wrote it."""
+        return is_cluster_program(self.program)
+
+
+@lru_cache(maxsize=256)
+def is_cluster_program(program: str | None) -> bool:
+    """Say whether a program belongs to Pacemaker, corosync or Heartbeat."""
+    return program is not None and re.fullmatch(CLUSTER_PROGRAMS, program) is not None
+
+
+def shape_of(text: str) -> str:
+    """Return a text without its numbers.  Of a long one, both ends count: a stack trace has its reason at either."""
+    if len(text) > 2 * _SHAPE_LENGTH:
+        return (
+            _without_numbers(text[: 2 * _SHAPE_LENGTH])[:_SHAPE_LENGTH]
+            + _without_numbers(text[-2 * _SHAPE_LENGTH :])[-_SHAPE_LENGTH:]
+        )
+    return _without_numbers(text)
+
+
+@lru_cache(maxsize=4096)
+def _without_numbers(text: str) -> str:
+    return " ".join(_VARYING.sub("0", text).split())
+
+
+def text_and_level(message: str) -> tuple[str, str | None]:
+    """Return what a program says, without its own timestamp, and the level that it names."""
+    parse = _cached_text_and_level if len(message) <= _SHAPE_LENGTH else _text_and_level
+    return parse(message)
+
+
+def _text_and_level(message: str) -> tuple[str, str | None]:
+    if "#01" in message:
+        message = _ESCAPED_BLANKS.sub(" ", message).strip()
+    if own_time := _OWN_TIME.match(message):
+        message = message[own_time.end() :]
+    record = _json_record(message) or _logfmt_record(message)
+    if record and (said := [str(record.pop(key)) for key in (*_TEXT_KEYS, *_ERROR_KEYS) if record.get(key)]):
+        levels = [_LEVELS.get(str(record.pop(key)).lower()) for key in _LEVEL_KEYS if key in record]
+        details = (f"{key}={_written(value)}" for key, value in record.items() if key not in _HEADER_KEYS)
+        text = " ".join((": ".join(said), *details))
+        # JSON can spell half of a surrogate pair, which no output could encode.
+        return text.encode("utf-8", "replace").decode(), next(iter(levels), None)
+    named = _LEVEL.search(message, 0, _LEVEL_COLUMNS)
+    return message, _LEVELS.get("".join(named.groups("")).lower()) if named else None
+
+
+_cached_text_and_level = lru_cache(maxsize=4096)(_text_and_level)
+
+
+def _written(value: Any) -> str:
+    if isinstance(value, str) and value.split() == [value]:
+        return value
+    return json.dumps(value, ensure_ascii=False)
+
+
+def _json_record(message: str) -> dict[str, Any]:
+    if not message.startswith("{"):
+        return {}
+    try:
+        return dict(json.loads(message))
+    except (ValueError, RecursionError):
+        return {}
+
+
+def _logfmt_record(message: str) -> dict[str, Any]:
+    """Return the pairs of a message that consists of nothing else."""
+    if not _LOGFMT_START.match(message):
+        return {}
+    record, position = {}, 0
+    while pair := _LOGFMT_PAIR.match(message, position):
+        key, quoted, bare = pair.groups("")
+        record[key], position = bare or quoted.replace(r"\"", '"').replace(r"\n", " "), pair.end()
+    return record if position == len(message) else {}

@@ -1,0 +1,177 @@
+"""Tells routine messages from unusual ones, by the shapes of a bounded sample of messages from healthy periods."""
+
+from bisect import bisect_right
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import islice
+
+from ha_report.cluster.cluster_data import Incident, Window, per_incident
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.nodes.departures import departures
+from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTLED, TROUBLE_ONSET
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.run_intervals import run_intervals_of
+from ha_report.logs.lines.message_form import is_complaint
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH, is_routine
+from ha_report.logs.reader.log_text import LineFilter, few_repeats
+from ha_report.logs.reader.merged_logs import LogReader, log_reader
+from ha_report.logs.reader.message import LogMessage
+from ha_report.times import microseconds
+from ha_report.troubles.model import TimeRange
+
+_SAMPLES, _SAMPLE_LINES, _SAMPLE_MESSAGES = 6, 1500, 250
+_REPEATED = 3  # times that the sample must have a complaint, or a notice of the cluster
+# What Pacemaker says at the level notice about each transition, whatever is in it.
+_BOOKKEEPING = lazy_compile(
+    r"State transition |Calculated transition |Transition \d+ \(Complete=|Initiating \w+ operation |Requesting local execution "
+    r"|Transition \d+ aborted by (?:status-|operation |transient_attributes|deletion of lrm)|Setting last-failure-"
+    r"|Result of (?:probe operation for \S+ on \S+ not running|monitor operation for \S+ on \S+ ok)"
+)
+# What the cluster says at every start.  One line each remains for corosync, for Pacemaker and for a new member.
+_CLUSTER_START = lazy_compile(
+    r"Additional logging available |Starting Pacemaker [A-Za-z]|Pacemaker [\w ]+ successfully started |Connecting to \w* ?cluster "
+    r"|OCF resource agent search path |Fencer successfully connected|Setting #(?:attrd-protocol|feature-set)|Recorded \w+ .*writer"
+    r"|Cluster does not have watchdog |\[\w+ *\] (?:Service engine loaded|server name: |Corosync built-in |Initializing trans"
+    r"|totemknet init|Configuring link|Configured link |Using quorum provider|Sync (?:members|joined)|Completed service sync"
+    r"|pmtud: MTU manually set|link: Resetting MTU|host: host: \d+ \(passive\) best link|common: crypto_\w+\.so has been loaded)"
+)
+# What every boot or login brings.  The units of services, and the steps of a shutdown, are not among it.
+_SYSTEM_START = lazy_compile(
+    r"systemd: (?:Reached target (?!.*(?i:shutdown|reboot|power|halt|sleep|emergency|rescue))|Listening on |Created slice "
+    r"|Queued start job |(?:Starting |Started |Finished )?(?:user[@-]|dbus\.socket|[\w-]*getty[\w@-]*\.service"
+    r"|systemd-(?:sysusers|journal-flush|tmpfiles-setup|update-utmp|user-sessions|binfmt|pcrphase|machine-id|logind))(?!.*(?i:fail|kill)))"
+    r"|systemd-journald: (?:(?:Runtime|System) Journal |Time spent on flushing |Received client request )|sshd: pam_env\("
+)
+_ACTION_FAILED = lazy_compile(r"\S+ (?!monitor)\w+ \(call \d+[^)]*\) exited with status [1-9]")  # at the level info
+_SESSION = lazy_compile(
+    r"pam_\w+\([\w-]+:session\): (?:session (?:opened|closed)|Could not set limit) |\(to \S+\) root on none"
+)
+_COMMAND = lazy_compile(r"\) CMD \(|; COMMAND=")
+_CONTROLLERS = ("pacemaker-controld", "crmd")
+_TROUBLE_LEVELS = ("warning", "error", "crit")
+
+
+class UsualMessages:
+    """What the nodes usually log."""
+
+    def __init__(self, sample: Iterable[LogMessage], is_harmless: Callable[[str], bool]) -> None:
+        self._is_harmless = is_harmless
+        self._counts = Counter(message.shape for message in sample)
+
+    def is_routine(self, message: LogMessage) -> bool:
+        """Say whether a healthy cluster logs the like.  Without a healthy period, the level decides."""
+        if message.is_from_cluster:
+            return self._is_routine_of_cluster(message)
+        if _COMMAND.search(message.text):
+            return self._counts[message.shape] >= _REPEATED
+        if is_login(message) or _SYSTEM_START.match(f"{message.program}: {message.text[:MAX_QUOTE_LENGTH]}"):
+            return True
+        # Agents narrate each monitor, in words that vary with the roles of the nodes.
+        is_detail = message.level in ("info", "debug") and not is_complaint(message.text[:MAX_QUOTE_LENGTH])
+        if is_detail and (message.resource or not self._counts):
+            return True
+        return self.has_seen(message)
+
+    def has_seen(self, message: LogMessage) -> bool:
+        """Say whether the sample has the like.  A complaint or two may be the first signs of a trouble, and do not count."""
+        count = self._counts[message.shape]
+        return count >= _REPEATED or (count > 0 and not reports_trouble(message))
+
+    def _is_routine_of_cluster(self, message: LogMessage) -> bool:
+        text = message.text[:MAX_QUOTE_LENGTH]
+        if _ACTION_FAILED.match(text):
+            return False
+        if _CLUSTER_START.match(text) or (text.endswith("state is now member") and message.program not in _CONTROLLERS):
+            return True
+        if message.level in ("info", "debug") or _BOOKKEEPING.match(text) or self._is_harmless(text):
+            return True
+        return self._counts[message.shape] >= _REPEATED and not text.startswith("Result of ")
+
+
+def is_login(message: LogMessage) -> bool:
+    """Say whether a message is about a session of ssh, su, sudo or cron."""
+    return is_routine(message.lines[0].text[:MAX_QUOTE_LENGTH]) or _SESSION.match(message.text) is not None
+
+
+def reports_trouble(message: LogMessage) -> bool:
+    """Say whether a message's level, or else its words, show that something is wrong."""
+    if message.level:
+        return message.level in _TROUBLE_LEVELS
+    return is_complaint(message.text[:MAX_QUOTE_LENGTH])
+
+
+@per_incident
+def baseline(incident: Incident) -> UsualMessages:
+    """Return what the nodes of an incident usually log."""
+    return learn_baseline(incident, log_reader(incident))
+
+
+def baseline_beside(incident: Incident, time_us: int | None) -> UsualMessages:
+    """Return what is usual apart from a moment in question.  If nothing failed then, its lines would vouch for themselves."""
+    if time_us is None or not any(begin_us <= time_us <= end_us for begin_us, end_us in healthy_periods(incident)):
+        return baseline(incident)
+    return learn_baseline(incident, log_reader(incident), TimeRange(time_us, time_us))
+
+
+def learn_baseline(incident: Incident, reader: LogReader, *suspect: TimeRange) -> UsualMessages:
+    """Return the baseline of the first messages in each of a few windows, which are spread over the healthy periods."""
+    is_wanted = varied_lines(_REPEATED + 1)
+    windows = _sample_windows(healthy_periods(incident, *suspect))
+    samples = (reader.messages(window, wanted=is_wanted, most_lines=_SAMPLE_LINES) for window in windows)
+    messages = (message for sample in samples for message in islice(sample, _SAMPLE_MESSAGES))
+    return UsualMessages(messages, incident.is_harmless)
+
+
+def varied_lines(repeats: int) -> LineFilter:
+    """Return a filter that drops further repeats of a line, and the bulk of pacemaker.log, which is routine by its level."""
+    is_new = few_repeats(repeats)
+    return lambda line: "\tinfo: " not in line and is_new(line)
+
+
+def _sample_windows(periods: Sequence[TimeRange]) -> Iterator[Window]:
+    longest = sorted(periods, key=lambda period: period.begin_us - period.end_us)[:_SAMPLES]
+    for begin_us, end_us in longest:
+        step_us = (end_us - begin_us) // (_SAMPLES // len(longest)) + 1
+        for first_us in range(begin_us, end_us, step_us):
+            yield Window(first_us, min(first_us + step_us - 1, end_us))
+
+
+@per_incident
+def healthy_periods(incident: Incident, *suspect: TimeRange) -> list[TimeRange]:
+    """Return the periods without a failure or a lost node, its first signs, or the recovery from it."""
+    troubled = sorted([*_troubled_periods(incident), *suspect])
+    # Long logs can afford a wide margin for the first signs.
+    wide = _periods_between(incident, troubled, BASELINE_LOOK_BACK)
+    if sum(end_us - begin_us for begin_us, end_us in wide) >= BASELINE_LOOK_BACK:
+        return wide
+    return _periods_between(incident, troubled, TROUBLE_ONSET)
+
+
+def _periods_between(incident: Incident, troubled: Iterable[TimeRange], margin_us: int) -> list[TimeRange]:
+    begin_us, last_us = incident.window_us
+    if begin_us is None or last_us is None:
+        return []
+    periods = []
+    for trouble in troubled:
+        periods.append(TimeRange(begin_us, min(trouble.begin_us - margin_us, last_us)))
+        begin_us = max(begin_us, trouble.end_us + RECOVERY_SETTLED)
+    periods.append(TimeRange(begin_us, last_us))
+    return [period for period in periods if period.begin_us < period.end_us]
+
+
+def _troubled_periods(incident: Incident) -> Iterator[TimeRange]:
+    for departure in departures(incident):
+        if departure.kind != "shutdown":
+            yield TimeRange(departure.time_us, departure.back_us or END_OF_TIME)
+    for failure in failures(incident):
+        starts = _starts_of(incident, failure.resource)
+        for run in failure.operations:
+            if run.time is not None:
+                failed_us = microseconds(run.time)
+                yield TimeRange(failed_us, starts[bisect_right(starts, failed_us)])
+
+
+@per_incident
+def _starts_of(incident: Incident, resource: str) -> list[int]:
+    return [*sorted(run.begin_us for run in run_intervals_of(incident, resource)), END_OF_TIME]

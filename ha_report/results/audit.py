@@ -1,0 +1,180 @@
+"""The result of an audit: the simulated failures, their effect on each service, and the problems found."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Evidence
+from ha_report.results.check_result import CheckLevel, CheckResult
+
+
+class ServiceOutcome(Enum):
+    """What becomes of a service after a failure."""
+
+    DOWN = "runs nowhere"
+    PARTLY_DOWN = "runs in part"
+    UNPROMOTED = "is promoted nowhere"
+    WAITS = "waits for fencing"
+    NOT_RECOVERED = "is not recovered"
+    NOT_NOTICED = "fails unnoticed"
+    NOT_KNOWN = "not known"  # it depends on promotion scores, which a CIB without a status lacks
+    MOVES = "moves"
+    PROMOTED = "is promoted elsewhere"
+    CONTINUES = "continues"  # a clone, on its other nodes
+
+
+class StartPrediction(Enum):
+    """Whether a service can start on its new node, the worst first."""
+
+    FAILS = "fails"
+    MAY_FAIL = "may fail"
+    NOT_KNOWN = "not known"  # the files have no facts on that node
+    NO_OBSTACLE = "no obstacle found"
+
+
+class PreconditionState(Enum):
+    """Whether quorum or fencing is still available after the loss of a node."""
+
+    YES = "yes"
+    NO = "no"
+    NOT_KNOWN = "not known"
+    NOT_USED = "not used"  # the cluster goes on without it
+
+
+class Precondition(NamedTuple):
+    """Quorum or fencing after the loss of a node."""
+
+    holds: PreconditionState
+    sentence: str
+    is_tried: bool = False  # the fence device was asked for the power state of the node, and answered
+    proof: str = ""  # when the fence device last worked
+
+
+class FenceTrialResult(Enum):
+    """The result of asking a fence device for the power state of a node."""
+
+    ON = "on"
+    OFF = "off"
+    FAILED = "failed"
+    NOT_ASKED = "not asked"
+
+
+class FenceTrial(NamedTuple):
+    """A test of a fence device: `node` asked it for the power state of `target`."""
+
+    device: str
+    target: str
+    node: str
+    answer: FenceTrialResult
+    detail: str = ""  # the agent's output, or why the test was skipped
+
+
+class ServiceImpact(NamedTuple):
+    """What a failure does to a service."""
+
+    service: str
+    ending: ServiceOutcome
+    nodes: tuple[str, ...] = ()  # to which it moves, or on which it is promoted or continues
+    stopped: tuple[str, ...] = ()  # if it runs only in part: the members that are stopped
+    start: StartPrediction | None = None  # None: no member has to start
+    level: CheckLevel | None = None  # of the worst problem behind it
+    is_tie: bool = False  # other nodes have the same score, so the cluster may take one of these instead
+    last_ran: datetime | None = None  # on the node to which it moves; None: never, as far as the files show
+    proof: str = ""  # `last_ran` as a sentence
+
+
+class Scenario(NamedTuple):
+    """A simulated failure: the loss of `node` or, if `resources` is set, the failure of any of them on it."""
+
+    node: str
+    impacts: tuple[ServiceImpact, ...]  # of the services that it affects
+    service: str | None = None  # to which the resources belong
+    resources: tuple[str, ...] = ()
+    quorum: Precondition | None = None
+    fencing: Precondition | None = None
+    level: CheckLevel | None = None  # of its worst problem
+
+
+class Problem(NamedTuple):
+    """A problem found by a simulated failure or by a check."""
+
+    rule: str  # the name by which a site accepts it
+    level: CheckLevel
+    sentence: str
+    why: str
+    resources: tuple[str, ...] = ()
+    nodes: tuple[str, ...] = ()
+    proof: tuple[Evidence, ...] = ()
+    fix: tuple[str, ...] = ()
+    references: tuple[str, ...] = ()
+    scenarios: tuple[int, ...] = ()  # indexes of the scenarios in which it occurs
+    causes: tuple[tuple[str, str | None, str | None], ...] = ()  # of the rehearsal: kind, resource and node of each
+    accepted: str | None = None  # the site's reason for accepting it
+
+    @property
+    def place(self) -> str | None:
+        """The default node for the commands of the fix; None for a scenario's problem, whose node is the failed one."""
+        return self.nodes[0] if self.nodes and not self.scenarios else None
+
+
+class AuditedService(NamedTuple):
+    """A top-level resource, and where it runs before any failure."""
+
+    name: str
+    nodes: tuple[str, ...]  # none: it is stopped
+    promoted: tuple[str, ...] = ()
+
+
+class Rehearsal(NamedTuple):
+    """The results of all simulated failures."""
+
+    services: tuple[AuditedService, ...] = ()
+    scenarios: tuple[Scenario, ...] = ()
+    problems: tuple[Problem, ...] = ()
+    notes: tuple[str, ...] = ()  # what was assumed or left out
+
+
+class Margin(NamedTuple):
+    """How close an operation came to its timeout, or a node's pauses to the token timeout."""
+
+    subject: str  # the resource or the node
+    operation: str | None  # None: pauses
+    times: int  # the number of measurements
+    longest_s: float
+    limit_s: float
+    is_near: bool
+    shares: tuple[float, ...]  # the distinct durations as fractions of the limit, rounded to a percent
+
+
+class Audit(NamedTuple):
+    """The data that all outputs of an audit show."""
+
+    version: str
+    cluster: str | None
+    time: datetime | None  # the last one in the files
+    sources: tuple[str, ...]
+    nodes: tuple[str, ...]
+    services: tuple[AuditedService, ...]
+    scenarios: tuple[Scenario, ...]
+    problems: tuple[Problem, ...]  # the worst first
+    accepted: tuple[Problem, ...]
+    passed: tuple[CheckResult, ...]
+    not_made: tuple[CheckResult, ...]
+    margins: tuple[Margin, ...]
+    notes: tuple[str, ...]
+    trials: tuple[FenceTrial, ...] = ()
+    differences: tuple[str, ...] = ()  # files, packages and kernel settings that differ, but that no resource needs
+    untested: tuple[str, ...] = ()  # resources whose requirements were not tested on every failover node
+    cut_files: tuple[str, ...] = ()  # files whose collection timed out
+    is_incomplete: bool = False  # the collector tried to test the requirements, but some results are missing
+
+    def of_level(self, level: CheckLevel) -> list[Problem]:
+        """Return the problems of a level that are not accepted."""
+        return [problem for problem in self.problems if problem.level is level]
+
+
+def most_severe(levels: Iterable[CheckLevel | None]) -> CheckLevel | None:
+    """Return the worst of some levels; None if there is none."""
+    present = set(levels)
+    return next((level for level in CheckLevel if level in present), None)

@@ -1,0 +1,151 @@
+"""A rule's conclusion: the `Finding` has the texts for reports, and its `Claim` has the data for ranking and linking."""
+
+from datetime import datetime
+from enum import Enum, IntEnum
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Evidence
+from ha_report.results.trouble_evidence import TroubleEvidence
+
+
+class Topic(Enum):
+    """What kind of thing a claim is about."""
+
+    FAULT = "fault"  # of a resource, a daemon or a machine
+    MESSAGE = "message"  # of a daemon; it may only repeat what another claim explains
+    LOST_NODE = "lost node"
+    SPLIT = "split"  # nodes ran as separate clusters
+    NETWORK = "network"
+    FENCING = "fencing"
+    HELD_BACK = "held back"  # nothing failed, but the cluster does not start or manage a resource
+    OLD_RECORD = "old record"  # a failure is over, and still listed
+    RISK = "risk"  # what may happen
+    KNOWN_BUG = "known bug"
+    MISSING_DATA = "missing data"
+
+
+class Depth(IntEnum):
+    """How much a claim explains, the most first."""
+
+    CAUSE = 0
+    FAILURE = 1  # what happened, but not why
+    STATE = 2  # only that something is down
+    QUOTATION = 3  # a message of unknown meaning
+    ADVICE = 4  # nothing about what happened
+
+
+class Basis(Enum):
+    """What the cause of a finding rests on, the strongest first."""
+
+    CONFIRMED = "confirmed"  # a message or the way it ended agrees with a checked fact
+    STATED = "stated"  # a known message states it
+    QUOTED = "quoted"  # the title has a program's own words, and claims nothing
+    NONE = "none"  # the title says only what happened
+
+    @property
+    def names_cause(self) -> bool:
+        """Whether the finding claims a cause in its own words."""
+        return self in (Basis.CONFIRMED, Basis.STATED)
+
+
+class Tested(NamedTuple):
+    """A cause that was considered on the way to a claim."""
+
+    kind: str
+    status: str  # its confidence
+    clause: str
+    is_chosen: bool
+
+
+class Claim(NamedTuple):
+    """What a finding claims.  Its subject, time, confidence and proof are fields of the finding."""
+
+    topic: Topic = Topic.FAULT
+    depth: Depth = Depth.CAUSE
+    resources: tuple[str, ...] = ()  # affected resources other than the finding's own
+    nodes: tuple[str, ...] = ()  # affected nodes other than the finding's own
+    faulty: str | None = None  # the path, port or other thing that the files show to be the cause
+    includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
+    tested: tuple[Tested, ...] = ()
+    over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
+    facts: tuple[str, ...] = ()  # ids of the facts that it explains and its title states
+    lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
+    outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
+    caused_by: int | None = None  # the index of the finding that it names as its cause
+    stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
+    basis: Basis | None = None  # None in a draft: its `Rule` then derives it from the depth and the confidence
+    repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
+
+    @property
+    def is_about_future(self) -> bool:
+        """Whether it is about what may happen, not about what happened."""
+        return self.topic in (Topic.RISK, Topic.KNOWN_BUG)
+
+    @property
+    def is_cause_unknown(self) -> bool:
+        """Whether it is sure of a failure, but not of its cause."""
+        return self.depth in (Depth.FAILURE, Depth.STATE)
+
+    @property
+    def lacks_cause(self) -> bool:
+        """Whether it names no cause.  A quoted reason alone is not a cause, though it ranks like one."""
+        if self.basis is None:
+            return self.is_cause_unknown
+        return not self.basis.names_cause
+
+
+class Aspect(Enum):
+    """The subject of a part of an explanation, in the order in which reports show the parts."""
+
+    CAUSE = "cause"
+    SAID = "said"  # a quoted message of a program
+    DIFFERS = "differs"  # between the nodes
+    CHANGED = "changed"  # since it last worked
+    RULED_OUT = "ruled out"
+    OPEN = "open"  # a cause that the files neither confirm nor rule out
+    IMPACT = "impact"  # facts that followed; added only by impact/from_facts.py
+    MEANING = "meaning"  # what can or cannot happen because of it
+
+
+class Part(NamedTuple):
+    """A part of a finding's explanation."""
+
+    aspect: Aspect
+    sentence: str  # whole, so that it can also be read without a label
+    proof: tuple[Evidence, ...] = ()
+    speaker: str | None = None  # of a quotation: the program or log
+    words: str | None = None  # of a quotation: the message alone
+    facts: tuple[str, ...] = ()  # ids of the facts that it states
+    is_trigger: bool = False  # of a change: the files connect it with the failure
+
+
+class Finding(NamedTuple):
+    """What a rule concluded: what failed, where, why, and what to do about it."""
+
+    rule: str = ""  # the `Rule` that yields a finding sets its own id
+    severity: str = "error"  # "error", "warning", "notice"
+    confidence: str = "possible"  # in the cause: "certain" (the evidence proves it), "likely", "possible"
+    title: str = ""  # a sentence with subject, place and cause
+    cause: str = ""
+    resource: str | None = None
+    node: str | None = None
+    time: datetime | None = None
+    evidence: tuple[Evidence, ...] = ()
+    remedy: tuple[str, ...] = ()  # sentences, or commands to paste (those begin with "$ ")
+    verify: tuple[str, ...] = ()
+    references: tuple[str, ...] = ()
+    symptom: str | None = None  # id of the row of ha_report.knowledge that has the cause
+    claim: Claim = Claim()  # the same as data, for decisions
+    # A rule sets `cause` and any further parts.  In a finished finding, `parts` and `cause` each have the full text.
+    parts: tuple[Part, ...] = ()
+    restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
+    workaround: tuple[str, ...] = ()  # the lines that bring it back at once, whatever the cause
+    observed: TroubleEvidence | None = None  # added for reports, by evidence/gather.py
+    outcome: str | None = None  # how things stand at the end of the files, shown beside the title: "over by 10:20:04"
+
+    @property
+    def basis(self) -> Basis:
+        """What its cause rests on."""
+        if self.claim.basis:
+            return self.claim.basis
+        return Basis.NONE if self.claim.is_cause_unknown else Basis.STATED

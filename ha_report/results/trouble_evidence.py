@@ -1,0 +1,33 @@
+"""What the files show around a trouble.  None of it claims a cause."""
+
+from datetime import datetime
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Evidence
+
+
+class Clue(NamedTuple):
+    """A message, or a sentence on a change or a difference."""
+
+    text: str
+    proof: tuple[Evidence, ...]
+    time: datetime | None = None
+    program: str | None = None  # that wrote `text`; None: the words are ours
+    rank: int = 0  # within its part; where room is short, the lowest stay
+    is_minor: bool = False  # neither a complaint nor about the service
+
+
+class TroubleEvidence(NamedTuple):
+    """The four parts, each in the order in which it is read."""
+
+    time: datetime
+    has_logs: bool  # whether any log covers that time
+    said: tuple[Clue, ...]  # by the service and its agent in this attempt, and not in a good one
+    unusual: tuple[Clue, ...]  # logged by other programs shortly before, and not usually
+    done: tuple[Clue, ...]  # commands, jobs, packages and changes
+    differs: tuple[Clue, ...]  # of what the service uses: from another node, or from its last start
+
+    @property
+    def parts(self) -> dict[str, tuple[Clue, ...]]:
+        """The parts by their names."""
+        return {"said": self.said, "unusual": self.unusual, "done": self.done, "differs": self.differs}

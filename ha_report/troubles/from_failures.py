@@ -1,0 +1,132 @@
+"""Builds the `Trouble` to investigate for a failed operation, a failed fencing or a daemon's error."""
+
+from collections.abc import Iterable, Mapping
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import agent_of, agent_type
+from ha_report.cluster.config.service_names import service_names
+from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.nodes import fence_devices
+from ha_report.cluster.operations.failed_and_healthy_periods import new_lines_of_agent, period_of
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_tolerances import JUST_BEFORE_TROUBLE
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.last_state import resource_location
+from ha_report.history.later_recovery import cluster_recovered_after
+from ha_report.history.run_intervals import run_intervals_of
+from ha_report.times import microseconds
+from ha_report.troubles.model import NO_RESOURCE, TimeRange, Trouble, TroubleKind
+from ha_report.wording.phrases import format_time
+
+UNKNOWN_FENCE_AGENT = "stonith:fence_unknown"
+_AGENT_SCRIPT = lazy_compile(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
+
+
+@per_incident
+def trouble_of_failure(incident: Incident, failure: Failure) -> Trouble:
+    """Return the trouble of a failed operation."""
+    reports = new_lines_of_agent(incident, failure)
+    agent = failure.agent or _agent_in(reports)
+    reasons = tuple(filter(None, [failure.reason]))
+    if failure.is_fence_device and failure.operation != "stop":
+        reports = fence_devices.fence_agent_messages_of(incident, failure)
+        agent = _fence_agent(incident, failure.resource, reports)
+        reasons += tuple(filter(None, [failure.first.rc_text]))
+    return Trouble(
+        kind=TroubleKind.FENCING if failure.is_fence_device else TroubleKind.OPERATION,
+        resource=failure.resource,
+        node=failure.node,
+        time_us=failure.time_us,
+        period=period_of(incident, failure),
+        agent=agent,
+        speakers=service_names(incident, failure.resource, agent),
+        reasons=reasons,
+        reports=reports,
+        lasts=_is_ongoing(incident, failure),
+        failure=failure,
+    )
+
+
+def _agent_in(lines: Iterable[Event]) -> str | None:
+    """Return the agent that the lines name: as their program, or by the path of its script in an error of the shell."""
+    programs = [line.program for line in lines if line.kind == "agent-error" and line.program]
+    scripts = [match[1] for line in lines if (match := _AGENT_SCRIPT.search(line.text))]
+    return next(iter((*programs, *scripts)), None)
+
+
+def _is_ongoing(incident: Incident, failure: Failure) -> bool:
+    """Say whether the resource has not run on the node since it failed there."""
+    last = failure.operations[-1].time
+    if failure.node in resource_location(incident, failure.resource).running:
+        return False
+    return last is None or _last_starts(incident, failure.resource).get(failure.node, 0) <= microseconds(last)
+
+
+@per_incident
+def _last_starts(incident: Incident, resource: str) -> dict[str | None, int]:
+    return {interval.node: interval.begin_us for interval in run_intervals_of(incident, resource)}
+
+
+def trouble_of_fencing(
+    incident: Incident,
+    reports: Iterable[Event],
+    device: str | None,
+    node: str | None,
+    target: str | None = None,
+    reasons: Iterable[str | None] = (),
+) -> Trouble:
+    """Return the trouble of a fence device that `node` used to fence `target`; `reasons` are those of daemons."""
+    lines = tuple(sorted(reports, key=lambda event: event.kind == "fencing-plugin-failed"))  # bare codes last
+    named = {"operation": "fencing", "resource": device or "DEVICE"}
+    if target:
+        named["plug"] = target
+    agent = _fence_agent(incident, device, lines)
+    return Trouble(
+        TroubleKind.FENCING,
+        device or NO_RESOURCE,
+        node,
+        agent=agent,
+        reasons=tuple(filter(None, reasons)),
+        reports=lines,
+        named=named,
+    )
+
+
+def _fence_agent(incident: Incident, device: str | None, lines: Iterable[Event]) -> str:
+    """Return the agent of a fence device as symptoms name it; an unknown agent matches only the generic symptoms."""
+    names = (name for event in lines if (name := fence_devices.agent_or_device_of(event)) and name != device)
+    configured = agent_type(agent_of(incident, device)) if device else None
+    program = configured or next(names, "")
+    if program.startswith(("fence_", "external/")):
+        return f"stonith:{program}"
+    return UNKNOWN_FENCE_AGENT
+
+
+def trouble_of_reports(
+    incident: Incident,
+    kind: TroubleKind,
+    reports: Iterable[Event],
+    named: Mapping[str, str],
+    agent: str | None = None,
+) -> Trouble:
+    """Return the trouble that a daemon, systemd or a script reports.  systemd's lines count as those of the unit."""
+    first, *_ = lines = tuple(reports)
+    unit = first.value_text.removesuffix(".service") if first.program == "systemd" else None
+    speaker = unit or agent or first.program
+    speakers = frozenset({speaker.lower()}) if speaker else frozenset()
+    period = None
+    if first.time_us is not None:
+        period = TimeRange(first.time_us - JUST_BEFORE_TROUBLE, first.time_us)
+    has_recovered = cluster_recovered_after(incident, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)
+    return Trouble(
+        kind=kind,
+        resource=NO_RESOURCE,
+        node=first.writer,
+        time_us=first.time_us,
+        period=period,
+        agent=agent,
+        speakers=speakers,
+        reports=lines,
+        named={"time": format_time(first.time_us), **named},
+        lasts=False if has_recovered else None,
+    )

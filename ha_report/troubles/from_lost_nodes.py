@@ -1,0 +1,55 @@
+"""Builds the `Trouble` to investigate when a node left the cluster or a machine went down."""
+
+from dataclasses import dataclass, field
+
+from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.time_tolerances import COROSYNC_TO_PACEMAKER_LOSS, LINK_DETECTION_TIME
+from ha_report.facts.episodes import Episode, shutdown_of
+from ha_report.history.absences import Onset
+from ha_report.history.reboot_causes import BootEnd, ShutdownRequest
+from ha_report.troubles.model import NO_RESOURCE, TimeRange, Trouble, TroubleKind
+
+_SBD = "sbd"  # logs its reason before it resets a node
+
+
+@dataclass(frozen=True, eq=False)
+class NodeTrouble(Trouble):
+    """The loss of a node, with the data needed to find its cause."""
+
+    node: str
+    time_us: int = field()  # without the default of its base
+    episode: Episode | None = None  # None: no other node saw it go
+    boot_end: BootEnd | None = None
+    request: ShutdownRequest | None = None  # if it was shut down
+
+
+def trouble_of_episode(incident: Incident, episode: Episode) -> NodeTrouble:
+    """Return the trouble of a departure.  Its period runs from before the node fell silent until the others reported it."""
+    noticed_us, end = episode.departure.time_us, episode.boot_end
+    silent_us = min(episode.fact.time_us or noticed_us, noticed_us)
+    request = None
+    if episode.departure.kind == "shutdown":
+        request = shutdown_of(incident, episode)
+    elif end and episode.onset is Onset.REQUEST:
+        request = end.request
+    return NodeTrouble(
+        kind=TroubleKind.LOST_NODE,
+        resource=NO_RESOURCE,
+        node=episode.node,
+        time_us=noticed_us,
+        period=TimeRange(silent_us - LINK_DETECTION_TIME, noticed_us + COROSYNC_TO_PACEMAKER_LOSS),
+        agent=_SBD,
+        speakers=frozenset({_SBD}),
+        lasts=episode.fact.lasts,
+        episode=episode,
+        boot_end=end,
+        request=request,
+    )
+
+
+def trouble_of_boot(end: BootEnd) -> NodeTrouble:
+    """Return the trouble of a machine that went down before a boot."""
+    period = TimeRange(end.time_us, end.boot.time_us)
+    return NodeTrouble(
+        TroubleKind.LOST_NODE, NO_RESOURCE, end.boot.node, end.time_us, period, boot_end=end, request=end.request
+    )

@@ -1,0 +1,86 @@
+"""The values that HANA's agents and hooks gave their attributes over time, from logs, statuses and CIBs."""
+
+from bisect import bisect_right
+from collections.abc import Iterator
+from operator import attrgetter
+from typing import NamedTuple
+
+from ha_report.cluster.changes.cib_diffs import DELETE, patches_of
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import properties_of, property_source
+from ha_report.cluster.event_lookups import END_OF_TIME, events_of, time_or_end
+from ha_report.cluster.model.core import Source
+from ha_report.files.safe_regex import lazy_compile
+
+_PREFIX = "hana_"
+_NAME_IN_ID = lazy_compile(r"hana_\w{3}_(?:site|glob)_.+")  # crm_attribute ends the id of a new pair with its name
+_OLD_VALUE = lazy_compile(r": (\S+) -> ")
+_UNSET = ("(unset)", "(null)", "")
+_Key = tuple[str | None, str]  # the node, or None for a property of the cluster, and the name
+
+
+class AttributeValue(NamedTuple):
+    """A value, from the first time at which the files show it."""
+
+    time_us: int
+    text: str
+    source: Source | None = None
+    is_change: bool = False  # it was set at that time, and not only seen
+
+
+def value_at(incident: Incident, node: str | None, name: str, time_us: int) -> AttributeValue | None:
+    """Return the value of an attribute at a time; None if it had none, or if that is not known."""
+    values = attribute_history(incident).get((node, name), [])
+    index = bisect_right(values, time_us, key=attrgetter("time_us"))
+    return values[index - 1] if index and values[index - 1].text not in _UNSET else None
+
+
+@per_incident
+def attribute_history(incident: Incident) -> dict[_Key, list[AttributeValue]]:
+    """Return the successive values of each attribute."""
+    history: dict[_Key, list[AttributeValue]] = {}
+    readings = (*_logged_values(incident), *_patched_values(incident), *_saved_values(incident))
+    for key, value in sorted(readings, key=lambda reading: reading[1].time_us):
+        values = history.setdefault(key, [])
+        if not values or values[-1].text != value.text:
+            values.append(value)
+        elif value.source and values[-1].source is None:  # a status has whole seconds, so it can precede the change
+            values[-1] = values[-1]._replace(source=value.source, is_change=value.is_change)
+    return history
+
+
+def _logged_values(incident: Incident) -> Iterator[tuple[_Key, AttributeValue]]:
+    seen = set()
+    log_begins = {entry.path: entry.first_time_us for entry in incident.inputs}
+    for event in events_of(incident, "attribute-changed"):
+        if not (event.reason and event.value and event.reason.startswith(_PREFIX)):
+            continue
+        key, source, old = (event.node, event.reason), Source(event.file, event.line), _OLD_VALUE.search(event.text)
+        if old and key not in seen and (begin_us := log_begins.get(event.file)):
+            yield key, AttributeValue(begin_us, old[1], source)
+        seen.add(key)
+        yield key, AttributeValue(time_or_end(event), event.value, source, is_change=bool(old and old[1] not in _UNSET))
+
+
+def _patched_values(incident: Incident) -> Iterator[tuple[_Key, AttributeValue]]:
+    for patch in patches_of(incident):
+        for edit in patch.edits:
+            own_id = edit.path[-1][1] if edit.path else None
+            for pair in edit.element.iter():  # the element of a changed or deleted pair has no tag
+                if name := _NAME_IN_ID.search(str(pair.get("name") or pair.get("id") or own_id)):
+                    text = "" if edit.action == DELETE else pair.get("value", "")
+                    yield (None, name[0]), AttributeValue(patch.time_us, text, edit.source, is_change=True)
+
+
+def _saved_values(incident: Incident) -> Iterator[tuple[_Key, AttributeValue]]:
+    """Yield the values in statuses and CIBs.  Those without a time count only for the end of the files."""
+    for name, text in properties_of(incident).items():
+        if name.startswith(_PREFIX):
+            yield (None, name), AttributeValue(END_OF_TIME, text, property_source(incident, name))
+    for snapshot in incident.snapshots:
+        if snapshot.time_us is None and snapshot.attributes is not incident.attributes:
+            continue
+        for node, values in (*snapshot.attributes.items(), (None, snapshot.properties)):
+            for name, text in values.items():
+                if name.startswith(_PREFIX):
+                    yield (node, name), AttributeValue(snapshot.time_us or END_OF_TIME, text.strip())

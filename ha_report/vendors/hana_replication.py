@@ -1,0 +1,183 @@
+"""The state of HANA's system replication at any time: each site's role, and whether its copy is in sync.
+
+SAPHana keeps the state in node attributes: hana_SID_roles begins with the landscape status and the role, as in "4:P".
+SAPHanaController keeps it in properties such as hana_SID_site_srr_SITE.  That of SAPHanaSR-ScaleOut has the secondary's
+sync state and the modes in hana_SID_glob_*.
+Sources: ra/SAPHana of SAPHanaSR 0.162; ATTR_NAME_* and get_SRHOOK() in ra/saphana-*-lib of SAPHanaSR-angi, and in
+SAPHana/ra/SAPHanaController of SAPHanaSR-ScaleOut.
+"""
+
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.config.lookups import agent_of, agent_type, configured_resources, parameters_of
+from ha_report.cluster.config.service_names import HANA_AGENTS
+from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
+from ha_report.cluster.model.core import Source, base_name
+from ha_report.history.last_state import is_node_up, promoted_nodes, promoted_nowhere, resource_location
+from ha_report.translation import Phrase
+from ha_report.vendors.hana_attributes import AttributeValue, attribute_history, value_at
+from ha_report.wording.times import time_formatter
+
+PRIMARY, SECONDARY, STANDALONE = "P", "S", "N"
+_RUNS_BY_LANDSCAPE_STATUS = {"1": False, "2": True, "3": True, "4": True}
+
+
+class HanaSite(NamedTuple):
+    """One copy of a database.  Unknown values are None."""
+
+    node: str  # of a scale-out site, the one with the active name server
+    name: str | None
+    role: str | None
+    runs: bool | None
+    sync: AttributeValue | None  # PRIM, SOK, SFAIL, SWAIT or SREG
+    clone_state: str | None
+    host: str | None  # HANA's own name for the node
+    replication_mode: str | None
+    operation_mode: str | None
+    sources: tuple[Source, ...]
+
+    @property
+    def is_in_sync(self) -> bool:
+        """Whether the agent would let it take over."""
+        return self.sync is not None and self.sync.text == "SOK"
+
+    @property
+    def is_out_of_sync(self) -> bool:
+        """Whether it is a secondary whose replication has failed.  A former primary has SFAIL, too, as a consequence."""
+        return self.sync is not None and self.sync.text == "SFAIL" and self.role != PRIMARY
+
+
+class HanaDatabase(NamedTuple):
+    """A replicated database."""
+
+    sid: str  # in lower case
+    resource: str | None
+
+
+@per_incident
+def hana_databases(incident: Incident) -> list[HanaDatabase]:
+    """Return the databases that have attributes."""
+    sids = sorted({name.split("_")[1] for _, name in attribute_history(incident)})
+    names = {base_name(row.id) for row in incident.resources} | failed_by_resource(incident).keys()
+    names.update(resource.id for resource in configured_resources(incident) if resource.agent)
+    resources = sorted(name for name in names if _is_database(incident, name))
+    databases = []
+    for sid in sids:
+        own = (name for name in resources if len(sids) == len(resources) == 1 or _has_sid(incident, name, sid))
+        databases.append(HanaDatabase(sid, next(own, None)))
+    return databases
+
+
+def _is_database(incident: Incident, name: str) -> bool:
+    if agent := agent_of(incident, name):
+        return agent_type(agent) in HANA_AGENTS
+    return "saphana" in name.lower() and not any(word in name.lower() for word in ("hanatop", "hanafil"))
+
+
+def _has_sid(incident: Incident, name: str, sid: str) -> bool:
+    return sid in (parameters_of(incident, name) or {}).get("SID", name).lower()
+
+
+def sites_at(incident: Incident, database: HanaDatabase, time_us: int = END_OF_TIME) -> list[HanaSite]:
+    """Return the sites of a database at a time, by default at the end of the files."""
+    prefix = f"hana_{database.sid}_"
+    nodes = sorted({node for node, name in attribute_history(incident) if node and name.startswith(prefix)})
+    return [site for node in nodes if (site := _site_of(incident, prefix, node, time_us))]
+
+
+def _site_of(incident: Incident, prefix: str, node: str, time_us: int) -> HanaSite | None:
+    name = _text(value_at(incident, node, f"{prefix}site", END_OF_TIME))
+
+    def of_node(attribute: str) -> AttributeValue | None:
+        return value_at(incident, node, prefix + attribute, time_us)
+
+    def of_site(attribute: str) -> AttributeValue | None:
+        return value_at(incident, None, f"{prefix}site_{attribute}_{name}", time_us)
+
+    def of_database(attribute: str) -> AttributeValue | None:
+        return value_at(incident, None, f"{prefix}glob_{attribute}", time_us)
+
+    host = _text(of_node("vhost") or value_at(incident, node, f"{prefix}vhost", END_OF_TIME))
+    name_server = of_site("mns") or value_at(incident, None, f"{prefix}site_mns_{name}", END_OF_TIME)
+    if _text(name_server) not in (None, node, host):
+        return None
+    roles = of_site("srr") or of_node("roles")
+    status, role = _text(of_site("lss")), _text(of_site("srr"))
+    if role is None and roles and roles.text[1:2] == ":":
+        status, role = roles.text.split(":")[:2]
+    sync, polled = of_site("srHook"), of_site("srPoll") or of_node("sync_state")
+    if role == SECONDARY:
+        sync, polled = sync or of_database("srHook"), polled or of_database("sync_state")
+    if sync is None or sync.text == "SWAIT":
+        sync = polled or sync
+    if role is None and sync is None:  # a majority maker
+        return None
+    return HanaSite(
+        node=node,
+        name=name,
+        role=role,
+        runs=_RUNS_BY_LANDSCAPE_STATUS.get(str(status)),
+        sync=sync,
+        clone_state=_text(of_node("clone_state")),
+        host=host,
+        replication_mode=_text(of_site("srMode") or of_node("srmode") or of_database("srmode")),
+        operation_mode=_text(of_site("opMode") or of_node("op_mode") or of_database("op_mode")),
+        sources=tuple(value.source for value in (sync, roles) if value and value.source),
+    )
+
+
+def _text(value: AttributeValue | None) -> str | None:
+    return value.text if value else None
+
+
+def active_primary(incident: Incident, database: HanaDatabase) -> HanaSite | None:
+    """Return the only running primary at the end of the files, provided that the cluster has promoted that site."""
+    running = [site for site in sites_at(incident, database) if site.role == PRIMARY and site.runs]
+    running = [site for site in running if is_node_up(incident, site.node) is not False]
+    if len(running) == 1 and database.resource and promoted_nodes(incident, database.resource) == [running[0].node]:
+        return running[0]
+    return None
+
+
+def unregistered_site(incident: Incident, database: HanaDatabase) -> HanaSite | None:
+    """Return the stopped site that is still configured as a primary, although another has taken over."""
+    if active_primary(incident, database) is None:
+        return None
+    stopped = (site for site in sites_at(incident, database) if site.role == PRIMARY and site.runs is False)
+    return next((site for site in stopped if is_node_up(incident, site.node)), None)
+
+
+def refused_secondary(incident: Incident, database: HanaDatabase) -> HanaSite | None:
+    """Return the secondary that may not take over, if the database has no primary at the end of the files."""
+    if database.resource is None or database.resource not in promoted_nowhere(incident):
+        return None
+    nodes = resource_location(incident, database.resource).running
+    sites = [site for site in sites_at(incident, database) if site.node in nodes]
+    if any(site.is_in_sync or (site.role == PRIMARY and site.runs) for site in sites):
+        return None
+    return next((site for site in sites if site.is_out_of_sync), None)
+
+
+def prevents_takeover(incident: Incident, resource: str) -> bool:
+    """Say whether the replication keeps the other site of a resource from being promoted at the end of the files."""
+    database = next((each for each in hana_databases(incident) if each.resource == resource), None)
+    if database is None:
+        return False
+    if active_primary(incident, database) is None:
+        return refused_secondary(incident, database) is not None
+    return any(
+        site.is_out_of_sync or (site.role == PRIMARY and site.runs is False) for site in sites_at(incident, database)
+    )
+
+
+def sync_label(incident: Incident, site: HanaSite) -> str:
+    """Return "SFAIL since 12:20:56", or only the state if no line shows when it was set."""
+    if site.sync and site.sync.is_change and site.sync.time_us != END_OF_TIME:
+        return Phrase("{state} since {time}", state=site.sync.text, time=time_formatter(incident)(site.sync.time_us))
+    return str(_text(site.sync))
+
+
+def is_true(value: str) -> bool:
+    """Read a parameter as the agents' ocf_is_true() does."""
+    return value.lower() in ("yes", "true", "1", "ja", "on")

@@ -1,0 +1,226 @@
+"""Sentences for facts about nodes, fencing and the cluster: for their start, their end and their present state."""
+
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.absences import Onset
+from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.resource_sentences import with_count_and_time
+from ha_report.wording.slots import Slots, Wording
+
+
+def _describe_departure(slots: Slots) -> Phrase:
+    onset, words = Onset(slots.fact.how), slots.words
+    if onset is Onset.REQUEST and slots.fact.detail == "reboot":
+        return Phrase.counted(
+            "{node} was rebooted cleanly {when|}", "{node} were rebooted cleanly {when|}", len(slots.nodes), **words
+        )
+    if onset is Onset.LOST and slots.fact.others:
+        return Phrase("{others} lost contact with {node} {when|}", others=listed(slots.fact.others), **words)
+    return {
+        Onset.REQUEST: Phrase("{node} left the cluster cleanly {when|}", **words),
+        Onset.FENCED: Phrase("Fencing took {node} down {when|}", **words),
+        Onset.CUT_OFF: Phrase.counted(
+            "{node} was cut off from the others {when|}",
+            "{node} were cut off from the others {when|}",
+            len(slots.nodes),
+            **words,
+        ),
+        Onset.PANIC: Phrase("The kernel of {node} panicked {when|}", **words),
+        Onset.WATCHDOG: Phrase("The sbd watchdog reset {node} {when|}", **words),
+        Onset.ABRUPT: Phrase("{node} went silent {when|} without a shutdown", **words),
+        Onset.LOST: Phrase.counted("{node} was lost {when|}", "{node} were lost {when|}", len(slots.nodes), **words),
+        Onset.LEFT: Phrase("{node} left the cluster {when|}", **words),
+        Onset.UNKNOWN: Phrase.counted(
+            "{node} was out of the cluster {when|}", "{node} were out of the cluster {when|}", len(slots.nodes), **words
+        ),
+    }[onset]
+
+
+def _describe_rejoin(slots: Slots) -> Phrase | None:
+    if slots.fact.end and slots.fact.end.latest_us:
+        return Phrase("{node} rejoined the cluster {when|}", **slots.words)
+    return None
+
+
+def _describe_ongoing_absence(slots: Slots) -> Phrase:
+    if slots.since:
+        return Phrase.counted(
+            "{node} has been out of the cluster {since}",
+            "{node} have been out of the cluster {since}",
+            len(slots.nodes),
+            **slots.words,
+        )
+    return Phrase.counted(
+        "{node} is out of the cluster", "{node} are out of the cluster", len(slots.nodes), **slots.words
+    )
+
+
+def _describe_standby(slots: Slots) -> Phrase:
+    if slots.fact.how == "on-fail":
+        return Phrase("on-fail=standby put {node} in standby {when|}", **slots.words)
+    return Phrase.counted(
+        "{node} was put in standby {when|}", "{node} were put in standby {when|}", len(slots.nodes), **slots.words
+    )
+
+
+def _describe_ongoing_standby(slots: Slots) -> Phrase:
+    if slots.fact.how == "on-fail":
+        return Phrase("on-fail=standby keeps {node} in standby until the failure is cleared", **slots.words)
+    if slots.since:
+        return Phrase.counted(
+            "{node} has been in standby {since}", "{node} have been in standby {since}", len(slots.nodes), **slots.words
+        )
+    if len(slots.nodes) == 1:  # others use this text without a plural, and a catalogue cannot have it both ways
+        return Phrase("{node} is in standby", **slots.words)
+    return Phrase("{node} are in standby", **slots.words)
+
+
+def _describe_ongoing_maintenance(slots: Slots) -> Phrase:
+    if slots.since:
+        return Phrase("{node|The cluster} has been in maintenance mode {since}", **slots.words)
+    return Phrase("{node|The cluster} is in maintenance mode", **slots.words)
+
+
+def _link_name(slots: Slots) -> Phrase:
+    fact = slots.fact
+    if fact.others:
+        return Phrase("Link {detail} between {node|this node} and {peer}", peer=fact.others[0], **slots.words)
+    return Phrase("Ring {detail} of {node|this node}", **slots.words)
+
+
+def _format_sides(slots: Slots) -> str:
+    return Phrase.joined([listed(side) for side in slots.fact.sides], " / ")
+
+
+def _describe_split(slots: Slots) -> Phrase:
+    sides = slots.fact.sides
+    if all(len(side) == 1 for side in sides):
+        return Phrase("{nodes} lost contact {when|}", nodes=listed(side[0] for side in sides), **slots.words)
+    return Phrase("The cluster split {when|} ({sides})", sides=_format_sides(slots), **slots.words)
+
+
+def _describe_quorum_loss(slots: Slots) -> Phrase:
+    return Phrase("{nodes|The cluster} lost quorum {when|}", nodes=listed(slots.fact.others), **slots.words)
+
+
+def _describe_ongoing_quorum_loss(slots: Slots) -> Phrase:
+    nodes = slots.fact.others
+    return Phrase.counted(
+        "{nodes|The cluster} has no quorum", "{nodes} have no quorum", len(nodes) or 1, nodes=listed(nodes)
+    )
+
+
+def _describe_fence_request(slots: Slots) -> Phrase:
+    return Phrase("{detail|The cluster} asked for {node} to be fenced {when|}", **slots.words)
+
+
+def _describe_device_attempt(slots: Slots) -> Phrase:
+    if slots.fact.how == "succeeded":
+        return Phrase("The device {detail} fenced {node} {when|}", **slots.words)
+    return with_count_and_time(Phrase("The device {detail} failed to fence {node}", **slots.words), slots)
+
+
+def _describe_fencing(slots: Slots) -> Phrase:
+    if slots.fact.others:
+        return Phrase("{node} was fenced by {by} {when|}", by=listed(slots.fact.others), **slots.words)
+    return Phrase("{node} was fenced {when|}", **slots.words)
+
+
+def _describe_failed_fencing(slots: Slots) -> Phrase:
+    return with_count_and_time(Phrase("The fencing of {node} failed", **slots.words), slots._replace(last=""))
+
+
+def stall_duration_phrase(stall: Fact) -> Phrase:
+    """Return how long a stall lasted, as in "for 14.3 s"."""
+    return Phrase("for {seconds} s", seconds=stall.detail)
+
+
+def _describe_stall(slots: Slots) -> Phrase:
+    return Phrase(
+        "{node|The host} was frozen {duration} {when|}", duration=stall_duration_phrase(slots.fact), **slots.words
+    )
+
+
+def _describe_daemon_death(slots: Slots) -> Phrase:
+    if slots.fact.how == "stopped":
+        return Phrase("corosync on {node|this node} was stopped {when|} while Pacemaker was running", **slots.words)
+    if slots.fact.how == "signal":
+        return Phrase("{detail|A daemon} on {node|a node} died with signal {reason} {when|}", **slots.words)
+    return with_count_and_time(Phrase("{detail|A daemon} on {node|a node} died", **slots.words), slots)
+
+
+def _describe_ongoing_ping_loss(slots: Slots) -> Phrase:
+    return Phrase.counted(
+        "{node} cannot reach its ping target",
+        "{node} cannot reach their ping target",
+        len(slots.nodes) or 1,
+        **slots.words,
+    )
+
+
+def _describe_fencing_notification(slots: Slots) -> Phrase:
+    if slots.fact.how == "after boot":
+        return Phrase(
+            "{node} was back before its fencing was confirmed, and stopped its cluster services {when|}", **slots.words
+        )
+    if slots.fact.how == "kept running":
+        return Phrase(
+            "{node} was fenced but not powered off: it kept running, and stopped its cluster services {when|}",
+            **slots.words,
+        )
+    return Phrase(
+        "{node|A node} was running when it was notified that it had been fenced, and stopped its cluster services {when|}",
+        **slots.words,
+    )
+
+
+START_WORDINGS: dict[FactKind, Wording] = {
+    FactKind.MEMBER: lambda slots: Phrase("{node} was a member {when|}", **slots.words),
+    FactKind.ABSENT: _describe_departure,
+    FactKind.STANDBY: _describe_standby,
+    FactKind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} was put in maintenance mode {when|}", **slots.words),
+    FactKind.BOOTED: lambda slots: Phrase("{node} booted {when|}", **slots.words),
+    FactKind.DC: lambda slots: Phrase("{node} became the DC {when|}", **slots.words),
+    FactKind.LINK_DOWN: lambda slots: Phrase("{link} went down {when|}", link=_link_name(slots), **slots.words),
+    FactKind.STALLED: _describe_stall,
+    FactKind.HUNG: lambda slots: Phrase("{node} hung {when|}", **slots.words),
+    FactKind.DAEMON_DIED: _describe_daemon_death,
+    FactKind.PING_LOST: lambda slots: Phrase("{node} lost its connection to the ping target {when|}", **slots.words),
+    FactKind.FENCING_NOTIFIED: _describe_fencing_notification,
+    FactKind.SPLIT: _describe_split,
+    FactKind.NO_QUORUM: _describe_quorum_loss,
+    FactKind.FENCING_REQUESTED: _describe_fence_request,
+    FactKind.DEVICE_TRIED: _describe_device_attempt,
+    FactKind.FENCED: _describe_fencing,
+    FactKind.FENCING_FAILED: _describe_failed_fencing,
+    FactKind.FENCING_CONFIRMED: lambda slots: Phrase(
+        "Someone confirmed by hand {when|} that {node} is off", **slots.words
+    ),
+    FactKind.TICKET: lambda slots: Phrase("The ticket {detail} was granted {when|}", **slots.words),
+    FactKind.CHANGED: lambda slots: Phrase("{detail} {when|}", **slots.words),
+    FactKind.JOB: lambda slots: Phrase("The scheduled job {detail} ran on {node} {when|}", **slots.words),
+}
+END_WORDINGS: dict[FactKind, Wording] = {
+    FactKind.PING_LOST: lambda slots: Phrase("{node} reached its ping target again {when|}", **slots.words),
+    FactKind.ABSENT: _describe_rejoin,
+    FactKind.STANDBY: lambda slots: Phrase("{node} left standby {when|}", **slots.words),
+    FactKind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} left maintenance mode {when|}", **slots.words),
+    FactKind.LINK_DOWN: lambda slots: Phrase("{link} came up again {when|}", link=_link_name(slots), **slots.words),
+    FactKind.NO_QUORUM: lambda slots: Phrase(
+        "{nodes} regained quorum {when|}", nodes=listed(slots.fact.others), **slots.words
+    ),
+    FactKind.SPLIT: lambda slots: Phrase("The nodes regained contact {when|}", **slots.words),
+}
+STATE_WORDINGS: dict[FactKind, Wording] = {
+    FactKind.MEMBER: lambda slots: Phrase("{node} is a member", **slots.words),
+    FactKind.ABSENT: _describe_ongoing_absence,
+    FactKind.STANDBY: _describe_ongoing_standby,
+    FactKind.MAINTENANCE: _describe_ongoing_maintenance,
+    FactKind.DC: lambda slots: Phrase("{node} is the DC", **slots.words),
+    FactKind.LINK_DOWN: lambda slots: Phrase("{link} is down", link=_link_name(slots)),
+    FactKind.SPLIT: lambda slots: Phrase("The nodes cannot see each other ({sides})", sides=_format_sides(slots)),
+    FactKind.NO_QUORUM: _describe_ongoing_quorum_loss,
+    FactKind.PING_LOST: _describe_ongoing_ping_loss,
+    FactKind.FENCING_FAILED: lambda slots: Phrase("The fencing of {node} has not succeeded", **slots.words),
+    FactKind.TICKET: lambda slots: Phrase("The ticket {detail} is granted", **slots.words),
+}

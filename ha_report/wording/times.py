@@ -1,0 +1,128 @@
+"""Formats uncertain times and durations: "at", "about", "between", "at least"."""
+
+import math
+from collections.abc import Callable
+from functools import lru_cache
+
+from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.event_lookups import cluster_events
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW, WIDEST_RANGE
+from ha_report.history.time_bounds import Bounds
+from ha_report.times import SECOND, TimeWord, instant
+from ha_report.translation import Phrase
+
+TimeFormatter = Callable[[int], str]  # formats a time, with its date if the reader needs it
+_UNITS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
+_DECIMALS_BELOW_S = 10
+_MAX_OF_A_UNIT = 100  # "95 s", but "2 min"
+_CLOSE_BOUNDS_RATIO = 1.25  # bounds within this factor are shown as "about" their middle
+
+
+@per_incident
+def time_formatter(incident: Incident) -> TimeFormatter:
+    """Return a formatter that adds the date, unless the time and all cluster events are on the same day."""
+    first_us = next((event.time_us for event in cluster_events(incident) if event.time_us), None)
+    begin_us, end_us = incident.window_us
+    times_us = first_us and begin_us and max(first_us, begin_us), end_us  # a status can list older events
+    days = {instant(time_us).astimezone(incident.zone).date() for time_us in times_us if time_us}
+    return lambda time_us: TimeWord(time_us, dated=bool(days - {instant(time_us).astimezone(incident.zone).date()}))
+
+
+def when_phrase(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:
+    """Return "at 12:00:05", "at about 12:00:05", "between 12:00:00 and 12:00:35"; nothing for an unknown time."""
+    earliest_us, latest_us = time
+    if latest_us is None:
+        if earliest_us is None:
+            return ""
+        return Phrase("after {time}", time=clock(earliest_us))
+    if earliest_us is None:
+        return Phrase("at or before {time}", time=clock(latest_us))
+    if latest_us - earliest_us <= CLOCK_SKEW:
+        return Phrase("at {clock}", clock=clock(latest_us))
+    if may_round and latest_us - earliest_us <= APPROXIMATE_TIME:
+        return Phrase("at about {time}", time=clock(latest_us))
+    return Phrase("between {earliest} and {latest}", earliest=clock(earliest_us), latest=clock(latest_us))
+
+
+def since_phrase(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:
+    """Return "since 12:00:05", "since about 12:00:05", "since 12:00:35 or earlier"; nothing if the start is unknown."""
+    earliest_us, latest_us = time
+    if earliest_us is None or latest_us is None:
+        return ""
+    if latest_us - earliest_us <= CLOCK_SKEW:
+        return Phrase("since {time}", time=clock(latest_us))
+    if may_round and latest_us - earliest_us <= APPROXIMATE_TIME:
+        return Phrase("since about {time}", time=clock(latest_us))
+    if earliest_us and latest_us - earliest_us > WIDEST_RANGE:
+        return Phrase(
+            "since some time between {earliest} and {latest}", earliest=clock(earliest_us), latest=clock(latest_us)
+        )
+    return Phrase("since {time} or earlier", time=clock(latest_us))
+
+
+def are_apart(times: list[Bounds]) -> bool:
+    """Say whether several times differ by more than clock skew, so that no single one represents them all."""
+    if len(times) == 1:
+        return False
+    latest_times = [time.latest_us for time in times if time.latest_us is not None]
+    return len(latest_times) > 1 and max(latest_times) - min(latest_times) > CLOCK_SKEW
+
+
+def common_when_phrase(times: list[Bounds], clock: TimeFormatter) -> str:
+    """Return the words of `when_phrase` that hold for each of several times."""
+    return when_phrase(enclosing_bounds(times), clock, may_round=not are_apart(times))
+
+
+def common_since_phrase(times: list[Bounds], clock: TimeFormatter) -> str:
+    """Return the words of `since_phrase` that hold for each of several times."""
+    return since_phrase(enclosing_bounds(times), clock, may_round=not are_apart(times))
+
+
+@lru_cache(maxsize=1024)  # an outage appears both by itself and with the start that ended it
+def for_how_long(length: Bounds) -> str:
+    """Return "for 34 s", "for about 34 s", "for 7 s to 37 s", "for at least 7 s"; nothing for an unknown length."""
+    least_us, most_us = length.earliest_us or 0, length.latest_us
+    if most_us is not None and most_us < SECOND:
+        return Phrase("for less than 1 s")
+    if most_us is not None and most_us - least_us <= SECOND:
+        return Phrase("for {length}", length=duration_text((least_us + most_us) / 2 / SECOND))
+    if most_us is not None and most_us <= least_us * _CLOSE_BOUNDS_RATIO:
+        return Phrase("for about {length}", length=duration_text((least_us + most_us) / 2 / SECOND))
+    if least_us < SECOND:
+        if most_us is None:
+            return ""
+        return Phrase("for at most {length}", length=duration_text(most_us / SECOND, math.ceil))
+    if most_us is None or most_us - least_us > WIDEST_RANGE:
+        return Phrase("for at least {length}", length=duration_text(least_us / SECOND, math.floor))
+    return Phrase(
+        "for {least} to {most}",
+        least=fine_duration_text(least_us / SECOND, math.floor),
+        most=fine_duration_text(most_us / SECOND, math.ceil),
+    )
+
+
+def duration_text(seconds: float, rounded: Callable[[float], int] = round) -> str:
+    """Return "0.2 s", "45 s", "12 min", "5 h", "3 days".  A lower bound has to be `rounded` down, an upper one up."""
+    if seconds < _DECIMALS_BELOW_S:
+        return Phrase("{count} s", count=f"{rounded(seconds * 10) / 10:.1f}".removesuffix(".0"))
+    size, template = next(unit for unit in _UNITS if seconds < _MAX_OF_A_UNIT * unit[0] or unit is _UNITS[-1])
+    return Phrase(template, count=f"{rounded(seconds / size):,}")
+
+
+def fine_duration_text(seconds: float, rounded: Callable[[float], int] = round) -> str:
+    """Return "45 s", "2.6 min" or "1.8 h": for downtime, whole minutes and hours are too coarse."""
+    if seconds < _MAX_OF_A_UNIT:
+        return duration_text(seconds, rounded)
+    if seconds < _MAX_OF_A_UNIT * 60:
+        return Phrase("{count} min", count=f"{rounded(seconds / 6) / 10:g}")
+    return Phrase("{count} h", count=f"{rounded(seconds / 360) / 10:,g}")
+
+
+def enclosing_bounds(times: list[Bounds]) -> Bounds:
+    """Return the smallest bounds that contain all of `times`."""
+    if len(times) == 1:
+        return times[0]
+    earliest, latest = ([limit for limit in limits if limit is not None] for limits in zip(*times, strict=True))
+    earliest_us = min(earliest) if len(earliest) == len(times) else None
+    latest_us = max(latest) if len(latest) == len(times) else None
+    return Bounds(earliest_us, latest_us)

@@ -1,0 +1,52 @@
+"""Checks that each sentence on what happened names its facts, and that these are in the report."""
+
+from ha_report.results.finding import Aspect
+from reports.postmortem.build_postmortem import UNKNOWN_IMPACT, UNKNOWN_REPAIR
+from reports.summary.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
+from reports.timeline.affected_lanes import with_members
+
+NO_FACTS = ("decided", "transition", "stopped")  # marks that repeat a line of the scheduler
+
+
+def sentences_with_facts(report):
+    """Yield the place, the text and the ids of each sentence that has to tell facts."""
+    yield from (
+        ("state", part.full_text, part.facts) for part in report.state_lines if not is_about_files(report, part)
+    )
+    for finding in report.findings:
+        impact = (part for part in finding.parts if part.aspect is Aspect.IMPACT)
+        yield from ((f"impact of {finding.rule}", part.sentence, part.facts) for part in impact)
+    yield from (("story", step.sentence, step.facts) for step in report.story)
+    for lane in with_members(report.timeline.lanes) if report.timeline else ():
+        yield from (("timeline", mark.kind, mark.facts) for mark in lane.marks if mark.kind not in NO_FACTS)
+        yield from ((f"bar of {lane.name}", bar.state, bar.facts) for bar in lane.bars if bar.state == "down")
+    yield from summary_of_postmortem(report)
+    for heading, blocks in report.postmortem.sections:
+        for block in blocks[:1] if heading not in ("Summary", "Cause") else ():
+            rows = list(zip(block.rows, block.facts, strict=True))[block.kind == "table" :]
+            yield from (
+                ("postmortem", row[-1], ids) for row, ids in rows if row[-1] not in (UNKNOWN_IMPACT, UNKNOWN_REPAIR)
+            )
+
+
+def summary_of_postmortem(report):
+    """Yield the Summary, unless it names no fact and the Impact has no outage: then it only repeats the headline."""
+    sections = dict(report.postmortem.sections)
+    impact = (name for block in sections.get("Impact", ()) for ids in block.facts for name in ids)
+    summary = sections["Summary"][0]
+    if summary.facts[0] or any(name.startswith("down-") for name in impact):
+        yield "summary", summary.rows[0][0], summary.facts[0]
+
+
+def is_about_files(report, part):
+    """Say whether a state line only says what the files have or lack, such as resources that no file names."""
+    lacks_names = (report.state.hidden and part.kind == "doubtful") or (
+        not report.state.resources and part.kind == "good"
+    )
+    return part.kind == "source" or lacks_names or part.full_text in (NOTHING_FAILED, NO_FAILURE_LISTED, UNKNOWN_STATE)
+
+
+def without_facts(report):
+    """Return the sentences that name no fact, or one that the report does not list."""
+    known = {worded.fact.id for worded in report.facts}
+    return [f"{place}: {text}" for place, text, ids in sentences_with_facts(report) if not ids or not known >= {*ids}]

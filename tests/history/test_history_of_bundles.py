@@ -1,0 +1,90 @@
+"""What must hold for every bundle: its logs agree with its statuses, no file turns a state around, and all outputs agree."""
+
+import random
+from pathlib import Path
+
+import pytest
+
+from ha_report.diagnosis.engine import findings_of
+from ha_report.history.final_status import members_of
+from ha_report.history.last_state import is_down_now, is_node_up
+from ha_report.history.model import INACTIVE_STATES, RUNNING_STATES
+from ha_report.history.periods import history_of
+from ha_report.history.statuses import shown_resources, status_observations, statuses
+from ha_report.times import SECOND
+from tests.history.bundles import CASES, OTHER_FOLDERS, built, readings_of
+from tests.support.all_cases import FOLDERS, each_case
+from tests.support.outputs_agree import disagreements, full_report
+
+IN_FLIGHT = 3 * SECOND  # a result takes a moment to reach the CIB, and a status has whole seconds
+REMOVALS = 4  # files of each bundle that are left out, one at a time
+
+
+def runs(state):
+    return True if state in RUNNING_STATES else False if state in INACTIVE_STATES else None
+
+
+def contradicts(history, resource, node, time_us, is_running):
+    """Say whether a history has the opposite for all of the moments around a time."""
+    near = [
+        runs(period.state)
+        for period in history.periods.get(resource, {}).get(node, ())
+        if (period.begin_us or 0) <= time_us + IN_FLIGHT and (period.end_us or time_us) >= time_us - IN_FLIGHT
+    ]
+    first = history.periods.get(resource, {}).get(node, [None])[0]
+    began_before = first is not None and (first.begin_us or 0) <= time_us - IN_FLIGHT
+    return is_running is not None and began_before and set(near) == {not is_running}
+
+
+def against_checkpoints(readings, whole):
+    """Yield where the history from the logs alone contradicts a status or a scheduler input within their time."""
+    documents = {snapshot.file for snapshot in readings.snapshots} | {file.file for file in readings.facts}
+    logs = built(readings, lambda path: path not in documents)
+    history, end_us = history_of(logs), logs.window_us[1] or 0
+    for status in statuses(whole):
+        for name, instances in shown_resources(status).items() if 0 < (status.time_us or 0) <= end_us else ():
+            for shown in status_observations(status, name, instances):
+                if contradicts(history, name, shown.node, status.time_us, runs(shown.state)):
+                    yield f"{status.snapshot.file} has {name} {shown.state.value} on {shown.node}"
+
+
+def turned_around(readings, whole, path):
+    """Yield the states that become their opposite without a file, for the time at which the other files end."""
+    rest = built(readings, lambda other: other != path)
+    if (rest.window_us[1] or 0) < (whole.window_us[1] or 0) - 60 * SECOND:
+        history, end_us = history_of(whole), rest.window_us[1] or 0
+        for name in history_of(rest).periods:
+            for node, period in history_of(rest).last(name).items():
+                if contradicts(history, name, node, end_us, runs(period.state)):
+                    yield f"without {path}, {name} is {period.state.value} on {node}"
+        return
+    # The status of one side of a partition shows the other side as offline, and nothing in it tells that from a shutdown.
+    nodes = () if members_of(whole).is_split else history_of(rest).nodes
+    for names, question in ((history_of(rest).periods, is_down_now), (nodes, is_node_up)):
+        for name in names:
+            if {question(whole, name), question(rest, name)} == {True, False}:
+                yield f"without {path}, {question.__name__} of {name} is {question(rest, name)}"
+
+
+def contradictions(readings, whole, seed):
+    yield from against_checkpoints(readings, whole)
+    telling = sorted({event.file for event in readings.events} | {status.file for status in readings.snapshots})
+    for path in random.Random(seed).sample(telling, min(REMOVALS, len(telling))):  # noqa: S311 - no secret
+        yield from turned_around(readings, whole, path)
+
+
+@pytest.mark.long
+@each_case(CASES)
+def test_logs_statuses_and_outputs_of_a_case_agree(case):
+    assert list(contradictions(case.readings, case.incident, FOLDERS.get(case.name, Path(case.name)).name)) == []
+    if case.name.startswith("lab/captures-eras/"):  # the invariants compare the outputs of the others
+        assert list(disagreements(case.incident, case.report)) == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("folder", OTHER_FOLDERS, ids=lambda folder: "/".join(folder.parts[-2:]))
+def test_logs_statuses_and_outputs_of_another_bundle_agree(folder):
+    with readings_of(folder) as readings:
+        whole = built(readings)
+        assert list(contradictions(readings, whole, folder.name)) == []
+        assert list(disagreements(whole, full_report(whole, findings_of(whole)))) == []

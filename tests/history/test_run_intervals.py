@@ -1,0 +1,126 @@
+"""Where resources ran, how long nowhere, and how long twice: from results of operations, else from snapshots."""
+
+import pytest
+
+from ha_report.cluster.build import build
+from ha_report.cluster.cluster_data import Readings
+from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
+from ha_report.cluster.nodes.departures import departures
+from ha_report.cluster.nodes.partitions import partitions
+from ha_report.history.downtime import downtime
+from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, moves
+from tests.support.cluster_data import DATA, copied, incident_of
+
+SECOND = 1_000_000
+HOUR = 3600 * SECOND
+
+
+def answer_of(case, question):
+    with copied(DATA / case) as folder, incident_of(folder) as incident:
+        return question(incident)
+
+
+def places(stays):
+    return [(stay.resource, stay.node, stay.role, stay.end_us is None) for stay in stays]
+
+
+def test_a_resource_that_moved_was_on_one_node_and_then_on_the_other():
+    stays = [
+        stay for stay in answer_of("address-removed-outside/positive", all_run_intervals) if stay.resource == "r_ip"
+    ]
+    assert places(stays) == [("r_ip", "node01", "Started", False), ("r_ip", "node02", "Started", True)]
+
+
+def test_it_was_down_from_the_failed_monitor_to_the_start_elsewhere():
+    gaps = {gap.resource: gap for gap in answer_of("address-removed-outside/positive", downtime)}
+    assert (gaps["r_ip"].end_us - gaps["r_ip"].begin_us) / SECOND == pytest.approx(0.22, abs=0.01)
+
+
+def test_what_ran_on_a_node_that_is_lost_and_not_fenced_runs_nowhere():
+    gaps = answer_of("fencing-failed/positive", downtime)
+    assert {(gap.resource, gap.end_us) for gap in gaps} == {("r_ip", None), ("r_app", None)}
+
+
+def test_what_both_parts_of_a_cluster_ran_is_told_with_its_time():
+    pairs = answer_of("split-brain/positive", concurrent_runs)
+    assert {first.resource for first, _ in pairs} == {"r_ip", "r_app"}
+    for first, second in pairs:
+        both = (min(first.end_us, second.end_us) - max(first.begin_us, second.begin_us)) / SECOND
+        assert 4 < both < 6
+
+
+def test_a_fence_device_is_missed_by_nobody():
+    assert "st_node01" not in {gap.resource for gap in answer_of("fencing-failed/positive-heartbeat", downtime)}
+
+
+def test_a_promotion_is_a_stay_in_another_role():
+    roles = [stay.role for stay in answer_of("demote-failed/positive", all_run_intervals) if stay.node == "node01"]
+    assert roles[:2] == ["Started", "Promoted"]
+
+
+def snapshot(hour, *nodes):
+    states = [ResourceState("p_ip", role="Started", node=node) for node in nodes]
+    return Snapshot(
+        f"{hour}/crm_mon.txt",
+        "crm_mon-text",
+        hour * HOUR,
+        nodes=[NodeState(node, "online") for node in ("node01", "node02")],
+        resources=states,
+    )
+
+
+def seen(*snapshots):
+    incident = build([], Readings(snapshots=list(snapshots)))
+    return all_run_intervals(incident), tuple(moves(incident, "p_ip"))
+
+
+def test_what_one_snapshot_shows_on_two_nodes_did_not_move():
+    """Pacemaker 2.0's XML gives the instances of a clone one name."""
+    stays, moved = seen(snapshot(1, "node01", "node02"), snapshot(2, "node01", "node02", "node02"))
+    assert [(stay.node, stay.begin_us, stay.end_us) for stay in stays] == [
+        ("node01", HOUR, None),
+        ("node02", HOUR, None),
+    ]
+    assert moved == ()
+
+
+def test_a_clone_that_a_snapshot_names_runs_where_logs_have_its_members():
+    """Pacemaker 1.0 shows the clone alone."""
+    names = {stay.resource for stay in answer_of("network-link-lost/positive-ping", all_run_intervals)}
+    assert {"r_ping1", "r_ping2"} <= names
+    assert not names & {"cl_r_ping1", "cl_r_ping2"}
+
+
+def test_without_logs_snapshots_tell_where_it_was_seen():
+    stays, moved = seen(snapshot(1, "node01"), snapshot(2, "node01"), snapshot(3, "node02"))
+    assert [(stay.node, stay.begin_us, stay.end_us) for stay in stays] == [
+        ("node01", HOUR, 2 * HOUR),
+        ("node02", 3 * HOUR, None),
+    ]
+    assert moved == (stays,)
+
+
+KINDS = {
+    "node-lost/positive": "lost",
+    "node-lost/positive-heartbeat": "lost",
+    "node-shutdown/positive": "shutdown",
+    "node-lost/near-miss-heartbeat": "shutdown",
+    "split-brain/positive": "cut off",
+    "network-link-lost/positive": "cut off",
+}
+
+
+@pytest.mark.parametrize(("case", "kind"), KINDS.items())
+def test_how_a_node_went_is_told_apart(case, kind):
+    assert {gone.kind for gone in answer_of(case, departures)} == {kind}
+
+
+def test_the_smaller_part_without_quorum_is_the_one_that_was_cut_off():
+    [partition] = answer_of("network-link-lost/positive", partitions)
+    assert partition.sides == (("node01", "node02"), ("node03",))
+    assert partition.cut_off == ("node03",)
+
+
+def test_of_two_equal_parts_none_was_cut_off_from_the_other():
+    [partition] = answer_of("split-brain/positive", partitions)
+    assert partition.cut_off == ()
