@@ -15,7 +15,7 @@ from pathlib import Path
 
 from ha_report.diagnosis.causes.symptom_match import symptom_in_messages
 from ha_report.diagnosis.engine import findings_of, rules
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 
 # A string in shell, Perl or Python; a command in it may hold quotes that do not end it.
 STRING = r"""f?(?P<quote>["'])(?P<text>(?:\$\((?:[^()]|\([^()]*\))*\)|\\.|(?!(?P=quote)).)*)(?P=quote)"""
@@ -123,8 +123,8 @@ def explanation(agent: str, message: str) -> str | None:
         return seen.symptom.id
     with tempfile.TemporaryDirectory() as folder:
         (Path(folder) / "messages").write_text(f"Nov 23 02:01:35 node01 {agent}(r_x)[158]: ERROR: {message}\n")
-        with read_incident([folder], None, lambda _line: None) as (incident, _problems):
-            found = [finding.rule for finding in findings_of(incident)]
+        with read_cluster_data([folder], None, lambda _line: None) as (data, _problems):
+            found = [finding.rule for finding in findings_of(data)]
     return next((rule for rule in found if rule not in REPEATING), None)
 
 

@@ -26,7 +26,7 @@ from pathlib import Path
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.fleet.run_query import ready_queries
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 
 ROOT = Path(__file__).resolve().parent.parent
 LAB = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared") / "lab"
@@ -90,8 +90,8 @@ def plain_loop(bundles):
     """Return the seconds that analysing takes in this process, and nothing else, and those of its processor."""
     began, busy = time.perf_counter(), time.process_time()
     for bundle in bundles:
-        with read_incident([str(bundle)], None, lambda _line: None, jobs=1) as (incident, _):
-            findings_of(incident)
+        with read_cluster_data([str(bundle)], None, lambda _line: None, jobs=1) as (data, _):
+            findings_of(data)
     return time.perf_counter() - began, time.process_time() - busy
 
 

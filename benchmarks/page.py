@@ -19,12 +19,12 @@ from selenium import webdriver
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))
 
-from ha_report.cluster.cluster_data import Incident  # noqa: E402 -- a script of the checkout, which the line above makes importable
+from ha_report.cluster.cluster_data import ClusterData  # noqa: E402 -- a script of the checkout, which the line above makes importable
 from ha_report.cluster.model.core import Event  # noqa: E402 -- as above
 from reports.content.build_report import build_report  # noqa: E402 -- as above
 from reports.html import page as html  # noqa: E402 -- as above
 from tests.browser.driver import started  # noqa: E402 -- as above
-from tests.reports.incidents import START, crowded, event, incident  # noqa: E402 -- as above
+from tests.reports.incidents import START, crowded, data, event  # noqa: E402 -- as above
 from tests.reports.timeline.long_incidents import months  # noqa: E402 -- as above
 
 MEGABYTE = 1_000_000
@@ -61,9 +61,9 @@ requestAnimationFrame(() => requestAnimationFrame(() => arguments[0](performance
 """
 
 
-def varied(number: int) -> Incident:
+def varied(number: int) -> ClusterData:
     """Return an incident of `number` events, nearly no two of which read the same."""
-    return incident([event_number(count) for count in range(number)], failed_operations=crowded(2).failed_operations)
+    return data([event_number(count) for count in range(number)], failed_operations=crowded(2).failed_operations)
 
 
 def event_number(count: int) -> Event:

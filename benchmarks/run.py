@@ -35,8 +35,8 @@ NAIVE = [sys.executable, str(ROOT / "tests/parsers/logs/slow_reader.py")]
 NAIVE_BYTES = 20 << 20  # read by naive Python, which takes as long for each megabyte as for the one before
 # Reads as `analyze` does, up to the table of all events, and writes no page.
 READS = (
-    "import sys; from ha_report.reading import read_incident\n"
-    "with read_incident(sys.argv[1:], None, print) as (incident, _): print(len(incident.event_rows))"
+    "import sys; from ha_report.reading import read_cluster_data\n"
+    "with read_cluster_data(sys.argv[1:], None, print) as (incident, _): print(len(incident.event_rows))"
 )
 FILES, FILE_BYTES = (1, 10, 40), 10 << 20
 DEMO = ROOT / "ha_report/demo/nic"

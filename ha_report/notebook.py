@@ -14,7 +14,7 @@ import pandas as pd
 
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import Change
-from ha_report.cluster.cluster_data import Incident, with_original_lines
+from ha_report.cluster.cluster_data import ClusterData, with_original_lines
 from ha_report.cluster.model.core import FailedOperation, InputFile
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.diagnosis.engine import findings_of
@@ -26,7 +26,7 @@ from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_win
 from ha_report.knowledge.site import site_files, using_files
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.results.finding import Finding
 from ha_report.times import named_zone, utc
 from ha_report.wording.statements import WordedFact
@@ -55,7 +55,7 @@ _FACT_COLUMNS = [
 class Loaded:
     """An incident and its findings; each table is a DataFrame, with times in UTC."""
 
-    incident: Incident  # the input of the diagnosis; its archives are closed
+    incident: ClusterData  # the input of the diagnosis; its archives are closed
     conclusions: tuple[Finding, ...]  # the root cause first
     problems: tuple[str, ...]  # parts of the sources that could not be read
     change_rows: tuple[Change, ...] = ()  # without secrets
@@ -191,15 +191,15 @@ def load(
     files, unused = site_files([] if knowledge is None else [Path(knowledge)])
     with (
         using_files(files),
-        read_incident([*map(str, sources)], zone, lambda _line: None, window, cluster=cluster) as (incident, problems),
+        read_cluster_data([*map(str, sources)], zone, lambda _line: None, window, cluster=cluster) as (data, problems),
     ):
-        findings = findings_of(incident)
-        conclusions = in_original_lines(tuple(findings), incident.line_maps)
-        entries = Mask(incident)(in_original_lines(incident_entries(incident, findings), incident.line_maps))
-        mask = Mask(incident)
-        changes, facts = _masked_changes(incident, mask), _masked_facts(incident, mask)
+        findings = findings_of(data)
+        conclusions = in_original_lines(tuple(findings), data.line_maps)
+        entries = Mask(data)(in_original_lines(incident_entries(data, findings), data.line_maps))
+        mask = Mask(data)
+        changes, facts = _masked_changes(data, mask), _masked_facts(data, mask)
         return Loaded(
-            incident=with_original_lines(incident),
+            incident=with_original_lines(data),
             conclusions=conclusions,
             problems=(*unused, *problems),
             change_rows=changes,
@@ -208,16 +208,16 @@ def load(
         )
 
 
-def _masked_changes(incident: Incident, mask: Mask) -> tuple[Change, ...]:
+def _masked_changes(data: ClusterData, mask: Mask) -> tuple[Change, ...]:
     """Return the changes with secrets masked; file names are kept, so that they match the other tables."""
-    changes = in_original_lines(changes_of(incident), incident.line_maps)
+    changes = in_original_lines(changes_of(data), data.line_maps)
     masked = mask(changes)
     return tuple(new._replace(sources=old.sources) for old, new in zip(changes, masked, strict=True))
 
 
-def _masked_facts(incident: Incident, mask: Mask) -> tuple[WordedFact, ...]:
+def _masked_facts(data: ClusterData, mask: Mask) -> tuple[WordedFact, ...]:
     """Return the facts with secrets masked; file names are kept, so that they match the other tables."""
-    worded = in_original_lines(facts_in_window(incident), incident.line_maps)
+    worded = in_original_lines(facts_in_window(data), data.line_maps)
     masked = mask(worded)
     return tuple(
         new._replace(fact=new.fact._replace(sources=old.fact.sources)) for old, new in zip(worded, masked, strict=True)

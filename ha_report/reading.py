@@ -8,7 +8,7 @@ from pathlib import Path
 
 from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.build import build, covered_period, zone_of
-from ha_report.cluster.cluster_data import ALL_TIMES, Incident, Readings, Window
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Readings, Window
 from ha_report.cluster.model.core import EMPTY_FILE, NOT_IN_BUNDLE, OUTSIDE_WINDOW, PARTLY_READ, InputFile
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.diagnosis.causes.symptom_search import has_error
@@ -54,7 +54,7 @@ _BundleContents = tuple[str, bundle_format.Manifest, dict[str, InputFile]]
 
 
 @contextmanager
-def read_incident(
+def read_cluster_data(
     sources: Sequence[str],
     zone: tzinfo | None,
     progress: Callable[[str], None],
@@ -66,7 +66,7 @@ def read_incident(
     on_read: OnRead = ignore_progress,
     on_open: Callable[[Sequence[tuple[Path, str]]], None] | None = None,
     converts_journals: bool = True,
-) -> Iterator[tuple[Incident, list[str]]]:
+) -> Iterator[tuple[ClusterData, list[str]]]:
     """Yield the incident in `sources`, and a message for each part that could not be read.
 
     Unpacked archives, and what pipes contained, are kept until the context ends, so that lines can be quoted.  A pipe is
@@ -126,13 +126,13 @@ def read_incident(
             readings = select_cluster(readings, window, cluster)
             yield build([source_display_name(source) for source in sources], readings, window), problems + unrecognised
             return
-        incident = build([source_display_name(source) for source in sources], readings, window)
-        if problems or not has_error(incident):
+        data = build([source_display_name(source) for source in sources], readings, window)
+        if problems or not has_error(data):
             refused = (line for source in opened for line in refusal_messages(source.display_name, source.refused))
             raise NothingToRead(
                 _nothing_to_read_message(sources, [*dict.fromkeys((*problems, *unrecognised, *refused))])
             )
-        yield incident, problems
+        yield data, problems
 
 
 def _read_window(

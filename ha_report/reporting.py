@@ -1,7 +1,7 @@
 """Diagnoses an incident, builds its report and masks the result."""
 
 from ha_report import __version__
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.incidents.model import Disruption
@@ -12,17 +12,17 @@ from reports.write_report import ReportContents, contents_of
 
 
 def report_on(
-    incident: Incident, mask: Mask | None = None, chosen: Disruption | None = None, logs: str = "incidents"
+    data: ClusterData, mask: Mask | None = None, chosen: Disruption | None = None, logs: str = "incidents"
 ) -> ReportContents:
     """Return the contents of a report, by default without secrets; the files of the incident must be open.
 
     `logs` says which lines the page holds: "none", those around "incidents", or "all".
     """
-    findings = findings_of(incident, chosen)
-    report = build_report(incident, findings, version=__version__, answers=answers_of(incident), chosen=chosen)
-    mask = mask or Mask(incident)
-    contents = mask(contents_of(incident, report))
+    findings = findings_of(data, chosen)
+    report = build_report(data, findings, version=__version__, answers=answers_of(data), chosen=chosen)
+    mask = mask or Mask(data)
+    contents = mask(contents_of(data, report))
     if logs == "none":
         return contents
     gather = all_logs if logs == "all" else logs_around_incidents
-    return contents._replace(logs=gather(incident, report, mask))
+    return contents._replace(logs=gather(data, report, mask))

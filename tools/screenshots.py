@@ -14,7 +14,7 @@ from selenium import webdriver
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report import demo
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.reporting import report_on
 from reports.write_report import write_report
 from tests.browser.driver import started
@@ -46,9 +46,9 @@ SHOTS = (
 
 def page_in(language: str, folder: Path) -> str:
     """Return the address of the page of the sample incident in a language."""
-    with read_incident((str(demo.path("outage")),), None, lambda *_: None) as (incident, _):
-        incident.sources = ["ha-report-demo"]
-        return write_report(report_on(incident), folder / language, language=language).as_uri()
+    with read_cluster_data((str(demo.path("outage")),), None, lambda *_: None) as (data, _):
+        data.sources = ["ha-report-demo"]
+        return write_report(report_on(data), folder / language, language=language).as_uri()
 
 
 def take(browser: webdriver.Chrome, address: str, shot: Shot) -> None:

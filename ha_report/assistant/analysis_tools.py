@@ -30,8 +30,8 @@ _MAX_CITED = 3  # lines for one fact
 
 def report(bundle: OpenBundle, skip: int, *, brief: bool, choice: str = "") -> str:
     """Return the text of report.md or of `show --brief`, and what could not be read."""
-    chosen = chosen_disruption(bundle.incident, choice[:LONG_LINE]) if choice else None
-    full_report = report_on(bundle.incident, bundle.mask, chosen=chosen, logs="none").report
+    chosen = chosen_disruption(bundle.data, choice[:LONG_LINE]) if choice else None
+    full_report = report_on(bundle.data, bundle.mask, chosen=chosen, logs="none").report
     text = "\n".join(brief_view.lines(full_report, _BRIEF_TERMINAL)) if brief else ticket.render(full_report)
     text += "".join(_incident_lines(bundle, full_report))
     text += "".join(f"\nNot read: {problem}" for problem in bundle.problems)
@@ -50,16 +50,16 @@ def _incident_lines(bundle: OpenBundle, full_report: Report) -> Iterator[str]:
 
 def audit(bundle: OpenBundle, skip: int, *, everything: bool) -> str:
     """Return what `ha-report audit` prints."""
-    result = bundle.mask(audit_of(bundle.incident, [], []))
+    result = bundle.mask(audit_of(bundle.data, [], []))
     return paged_text("The audit.", "\n".join(terminal.lines(result, _AUDIT_TERMINAL, everything=everything)), skip)
 
 
 def resource_named(bundle: OpenBundle, argument: str) -> str:
     """Return the real name of the resource that an argument means."""
-    incident = bundle.incident
-    names = [row.id for configuration in configurations(incident) for row in configuration.resources]
-    names += [base_name(row.id) for row in incident.resources]
-    resources = bundle.shown_names([*names, *(fact.resource for fact, _ in all_facts(incident))])
+    data = bundle.data
+    names = [row.id for configuration in configurations(data) for row in configuration.resources]
+    names += [base_name(row.id) for row in data.resources]
+    resources = bundle.shown_names([*names, *(fact.resource for fact, _ in all_facts(data))])
     if base_name(argument) not in resources:
         raise unknown_name_error("resource", argument, resources)
     return resources[base_name(argument)]
@@ -67,7 +67,7 @@ def resource_named(bundle: OpenBundle, argument: str) -> str:
 
 def facts(bundle: OpenBundle, resource: str, node: str, period: Window, skip: int) -> str:
     """Return the facts that overlap `period`, filtered by `resource` and `node` unless these are empty."""
-    incident, chosen = bundle.incident, list(all_facts(bundle.incident))
+    data, chosen = bundle.data, list(all_facts(bundle.data))
     if resource:
         names = _with_members(bundle, resource_named(bundle, resource))
         chosen = [row for row in chosen if row.fact.resource in names]
@@ -75,14 +75,14 @@ def facts(bundle: OpenBundle, resource: str, node: str, period: Window, skip: in
         real = bundle.nodes[bundle.node(node)]
         chosen = [row for row in chosen if real in (row.fact.node, *row.fact.others, *sum(row.fact.sides, ()))]
     chosen = [row for row in chosen if overlaps(row.fact.span, period)]
-    shown = in_zone(bundle.mask(in_original_lines(tuple(chosen), incident.line_maps)), incident.zone)
+    shown = in_zone(bundle.mask(in_original_lines(tuple(chosen), data.line_maps)), data.zone)
     heading = f"{len(shown):,} facts, in order of time. {bundle.coverage}"
     return paged_answer(heading, [_fact_row(bundle, row) for row in shown], skip, "facts")
 
 
 def _with_members(bundle: OpenBundle, resource: str) -> set[str]:
     """Return a resource, and those in it if it is a group or a clone."""
-    rows = [row for configuration in configurations(bundle.incident) for row in configuration.resources]
+    rows = [row for configuration in configurations(bundle.data) for row in configuration.resources]
     names = {resource}
     while more := {child for row in rows if row.id in names for child in row.children} - names:
         names |= more

@@ -14,7 +14,7 @@ from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.assistant.answers import BadArgument, truncate, unknown_name_error
 from ha_report.assistant.masked_copies import LineKeepingRedactor, masked_copies
-from ha_report.cluster.cluster_data import Incident, Window
+from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.files.destination import temporary_folder
 from ha_report.logs.reader.input_logs import InputLog, end_of_logs, is_known_log, line_times_of
@@ -24,7 +24,7 @@ from ha_report.logs.reader.routine import UsualMessages, learn_baseline
 from ha_report.logs.reader.text_file import TextFile
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.times import SECOND, instant, is_time_of_day, microseconds, parse_time
 
 _GRACE_AFTER_LOGS = 3600 * SECOND  # a time of day up to so long after the end of the logs is still of their last day
@@ -48,7 +48,7 @@ class OpenBundle:
     A caller's arguments are never masked, since that would confirm a guessed secret.
     """
 
-    incident: Incident
+    data: ClusterData
     mask: Mask
     files: dict[str, TextFile]
     logs: dict[TextFile, LineTimes]
@@ -57,17 +57,17 @@ class OpenBundle:
     @cached_property
     def nodes(self) -> dict[str, str]:
         """The real name of each node, by the name that answers show."""
-        return self.shown_names([*known_nodes(self.incident), *(entry.node for entry in self.incident.inputs)])
+        return self.shown_names([*known_nodes(self.data), *(entry.node for entry in self.data.inputs)])
 
     @cached_property
     def reader(self) -> LogReader:
         """The reader of the masked logs."""
-        return LogReader([*map(InputLog.of, self.logs.values())], self.incident.fields_of, self.nodes)
+        return LogReader([*map(InputLog.of, self.logs.values())], self.data.fields_of, self.nodes)
 
     @cached_property
     def baseline(self) -> UsualMessages:
         """What the masked logs usually have."""
-        return learn_baseline(self.incident, self.reader)
+        return learn_baseline(self.data, self.reader)
 
     def shown_names(self, names: Sequence[str | None]) -> dict[str, str]:
         """Map the masked form of each of `names` to the real name."""
@@ -112,15 +112,15 @@ class OpenBundle:
 
     def parse_moment(self, argument: str, text: str) -> int:
         """Return the time that an argument means; one without a date is in the last 24 hours of the logs."""
-        now_us = end_of_logs(self.incident)
+        now_us = end_of_logs(self.data)
         if is_time_of_day(text[:_LONGEST_ARGUMENT]):
             now_us += _GRACE_AFTER_LOGS
         now = instant(now_us)
         try:
-            return microseconds(parse_time(text[:_LONGEST_ARGUMENT], now, self.incident.zone))
+            return microseconds(parse_time(text[:_LONGEST_ARGUMENT], now, self.data.zone))
         except (ValueError, OverflowError, OSError) as problem:
             raise BadArgument(
-                f'{argument}: {truncate(text, 100)!r} is not a time. Write it as "{self.format_time(end_of_logs(self.incident))}",'
+                f'{argument}: {truncate(text, 100)!r} is not a time. Write it as "{self.format_time(end_of_logs(self.data))}",'
                 f" or as a time of day alone. {self.coverage}"
             ) from problem
 
@@ -135,15 +135,15 @@ class OpenBundle:
 
     def format_time(self, time_us: int) -> str:
         """Format a time in the zone of the logs."""
-        return f"{instant(time_us).astimezone(self.incident.zone):%Y-%m-%d %H:%M:%S}"
+        return f"{instant(time_us).astimezone(self.data.zone):%Y-%m-%d %H:%M:%S}"
 
     @property
     def coverage(self) -> str:
         """A sentence on the period of the files."""
-        first_us, last_us = self.incident.window_us
+        first_us, last_us = self.data.window_us
         if first_us is None or last_us is None:
             return "The files show no times."
-        return f"The files cover {self.format_time(first_us)} to {self.format_time(last_us)} ({self.incident.zone})."
+        return f"The files cover {self.format_time(first_us)} to {self.format_time(last_us)} ({self.data.zone})."
 
 
 @contextmanager
@@ -151,28 +151,28 @@ def open_bundle(sources: Sequence[str], options: BundleOptions) -> Iterator[Open
     """Yield the bundle read from `sources`; its masked copies are removed on exit.  Raises UserError."""
     roots: list[tuple[Path, str]] = []
     with (
-        read_incident(
+        read_cluster_data(
             sources, options.zone, lambda _line: None, limits=options.limits, jobs=1,  # a process with threads must not fork
             cluster=options.cluster, on_open=roots.extend, converts_journals=False,
-        ) as (incident, problems),
+        ) as (data, problems),
         temporary_folder() as folder,
     ):  # fmt: skip
         redactor = LineKeepingRedactor(options.secrets, uses_run_id=False)
-        mask = Mask(incident, pseudonyms=options.pseudonyms, redactor=redactor)
+        mask = Mask(data, pseudonyms=options.pseudonyms, redactor=redactor)
         cleaner = BundleCleaner(redactor, options.pseudonyms, folder, options.limits or UnpackLimits())
-        files = masked_copies(roots, {entry.path: entry for entry in incident.inputs}, cleaner)
-        logs = _line_times_of_logs(incident, files)
+        files = masked_copies(roots, {entry.path: entry for entry in data.inputs}, cleaner)
+        logs = _line_times_of_logs(data, files)
         short = shortener(short_names(sources))
-        yield OpenBundle(incident, mask, _by_masked_name(files, mask), logs, mask([*map(short, problems)]))
+        yield OpenBundle(data, mask, _by_masked_name(files, mask), logs, mask([*map(short, problems)]))
 
 
-def _line_times_of_logs(incident: Incident, files: Sequence[TextFile]) -> dict[TextFile, LineTimes]:
+def _line_times_of_logs(data: ClusterData, files: Sequence[TextFile]) -> dict[TextFile, LineTimes]:
     """Return the times of the lines in those files that are logs."""
-    known_logs = {entry.path for entry in incident.inputs if is_known_log(entry)}
+    known_logs = {entry.path for entry in data.inputs if is_known_log(entry)}
     logs = {}
     for file in files:
         name = file.name if file.name in known_logs else (file.link_target or file).name
-        times = line_times_of(incident, file, name)
+        times = line_times_of(data, file, name)
         if file.pages and (name in known_logs or times.has_dated_lines):
             logs[file] = times
     return logs

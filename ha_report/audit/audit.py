@@ -16,7 +16,7 @@ from ha_report.audit.untested_needs import (
     truncated_state_files,
     untested_takeovers,
 )
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
@@ -61,9 +61,9 @@ def names_of_checks() -> set[str]:
     return {kind.value for kind in ProblemKind} | {check for subject in SUBJECTS for check in checks_in(subject)}
 
 
-def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: Sequence[FenceTrial] = ()) -> Audit:
+def audit_of(data: ClusterData, deviations: Iterable[Deviation] = (), trials: Sequence[FenceTrial] = ()) -> Audit:
     """Return the audit of a cluster."""
-    rehearsal, results = rehearsal_of(incident, trials), checks_of(incident)
+    rehearsal, results = rehearsal_of(data, trials), checks_of(data)
     faults = [result for result in results if result.outcome is CheckOutcome.FAILED]
     all_problems = [
         *rehearsal.problems,
@@ -71,27 +71,27 @@ def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: S
     ]
     all_problems.sort(key=lambda problem: list(CheckLevel).index(problem.level))
     today = datetime.now(local_zone()).date()
-    problems, notes = apply_deviations(in_original_lines(all_problems, incident.line_maps), deviations, incident.cluster.name, today)  # fmt: skip
-    untested = sorted({resource for resource, _ in untested_takeovers(incident)})
+    problems, notes = apply_deviations(in_original_lines(all_problems, data.line_maps), deviations, data.cluster.name, today)  # fmt: skip
+    untested = sorted({resource for resource, _ in untested_takeovers(data)})
     return Audit(
         version=__version__,
-        cluster=incident.cluster.name,
-        time=utc(incident.window_us[1]),
-        sources=tuple(incident.sources),
-        nodes=tuple(known_nodes(incident)),
+        cluster=data.cluster.name,
+        time=utc(data.window_us[1]),
+        sources=tuple(data.sources),
+        nodes=tuple(known_nodes(data)),
         services=rehearsal.services,
         scenarios=rehearsal.scenarios,
         problems=_merge_by_check(problem for problem in problems if problem.accepted is None),
         accepted=tuple(problem for problem in problems if problem.accepted is not None),
         passed=tuple(result for result in results if result.outcome is CheckOutcome.PASSED),
         not_made=tuple(result for result in results if result.outcome is CheckOutcome.NOT_MADE),
-        margins=margins_of(incident),
-        notes=(*rehearsal.notes, *coverage_notes(incident), *notes),
+        margins=margins_of(data),
+        notes=(*rehearsal.notes, *coverage_notes(data), *notes),
         trials=tuple(trials),
-        differences=harmless_differences(incident),
+        differences=harmless_differences(data),
         untested=tuple(untested),
-        cut_files=truncated_state_files(incident),
-        is_incomplete=has_recorded_needs(incident) and bool(untested or truncated_state_files(incident)),
+        cut_files=truncated_state_files(data),
+        is_incomplete=has_recorded_needs(data) and bool(untested or truncated_state_files(data)),
     )
 
 

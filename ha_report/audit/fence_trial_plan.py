@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.audit.failover_obstacle import FailoverObstacle
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_type, resource_of
 from ha_report.diagnosis.advice import Command, list_fence_plugs, try_fence_device
 from ha_report.diagnosis.checks.cluster import allowed_nodes, instances_of
@@ -28,15 +28,15 @@ class PowerQuery(NamedTuple):
     timeout_s: int  # that of a real fencing, which begins with the same query
 
 
-def power_queries(incident: Incident) -> Iterator[PowerQuery]:
+def power_queries(data: ClusterData) -> Iterator[PowerQuery]:
     """Yield a query for each device, each of its online targets, and the nodes that would have to fence that target."""
-    if (cib := latest_cib(incident)) is None:
+    if (cib := latest_cib(data)) is None:
         return
     online = [node for node in cib.cluster.nodes if node.online and not node.unclean and not node.is_guest]
     for target in online:
-        for device in devices_for(incident, target.name):
-            for instance in instances_of(incident).get(device.id, [])[:1]:
-                allowed = allowed_nodes(incident, instance)
+        for device in devices_for(data, target.name):
+            for instance in instances_of(data).get(device.id, [])[:1]:
+                allowed = allowed_nodes(data, instance)
                 executors = [node for node in online if node is not target and node.name in allowed]
                 # The fencer prefers the node that monitors the device; each other one is asked for some target.
                 next_executor = sorted(executors, key=lambda node: (node.name < target.name, node.name))[:1]
@@ -45,7 +45,7 @@ def power_queries(incident: Incident) -> Iterator[PowerQuery]:
                 ):
                     names = tuple(parameters_on(cib.cluster, instance, node))
                     agent, plug = agent_type(device.agent) or "", plug_of(device, target.name)
-                    timeout_s = max(fencing_timeout_ms(incident, device) // 1000, 1)
+                    timeout_s = max(fencing_timeout_ms(data, device) // 1000, 1)
                     yield PowerQuery(
                         device=device.id,
                         agent=agent,
@@ -57,7 +57,7 @@ def power_queries(incident: Incident) -> Iterator[PowerQuery]:
                     )
 
 
-def trial_obstacle(incident: Incident, trials: Sequence[FenceTrial], *, covers_target: bool) -> FailoverObstacle | None:
+def trial_obstacle(data: ClusterData, trials: Sequence[FenceTrial], *, covers_target: bool) -> FailoverObstacle | None:
     """Return the obstacle that the trials of one device for one target reveal, if any.
 
     `covers_target` is true if the device is configured to fence that target.
@@ -65,7 +65,7 @@ def trial_obstacle(incident: Incident, trials: Sequence[FenceTrial], *, covers_t
     bad_trials = [trial for trial in trials if trial.answer in (FenceTrialResult.OFF, FenceTrialResult.FAILED)]
     if not bad_trials:
         return None
-    first, resource = bad_trials[0], resource_of(incident, bad_trials[0].device)
+    first, resource = bad_trials[0], resource_of(data, bad_trials[0].device)
     words = {"device": first.device, "target": first.target, "nodes": listed(trial.node for trial in bad_trials)}
     sources = (resource.source if resource else None,)
     if first.answer is FenceTrialResult.OFF:
@@ -73,12 +73,12 @@ def trial_obstacle(incident: Incident, trials: Sequence[FenceTrial], *, covers_t
             "{device} reports that {target} is off, although it is running: it is querying a different machine.",
             **words,
         )
-        fix = tuple(list_fence_plugs(incident, first.device))
+        fix = tuple(list_fence_plugs(data, first.device))
         return FailoverObstacle("device-refused", sentence, sources, fix, is_certain=False, resource=first.device)
     sentence = Phrase(
         'Asked on {nodes} for the power state of {target}, {device} failed: "{detail}".', detail=first.detail, **words
     )
-    steps = try_fence_device(incident, first.device, first.target)
+    steps = try_fence_device(data, first.device, first.target)
     fix = tuple(step.on(first.node) if isinstance(step, Command) else step for step in steps)
     return FailoverObstacle(
         kind="device-refused",

@@ -11,7 +11,7 @@ from ha_report.audit.failover_obstacle import FailoverObstacle, cib_sources
 from ha_report.audit.fence_trial_plan import trial_obstacle
 from ha_report.audit.last_success import device_success_sentences
 from ha_report.audit.simulated_cluster import Baseline
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.nodes.fence_devices import listed_hosts
@@ -56,8 +56,8 @@ class DeviceForTarget(NamedTuple):
 class FencingSetup:
     """The fence devices of a cluster."""
 
-    def __init__(self, incident: Incident, baseline: Baseline, file: str, trials: Sequence[FenceTrial] = ()) -> None:
-        self._incident, self._baseline, self._file, self._trials = incident, baseline, file, trials
+    def __init__(self, data: ClusterData, baseline: Baseline, file: str, trials: Sequence[FenceTrial] = ()) -> None:
+        self._data, self._baseline, self._file, self._trials = data, baseline, file, trials
         parts = (part for top in baseline.cluster.resources for part in top.walk())
         self._devices = {configured_id(part): part for part in parts if part.is_fence_device and not part.removed}
 
@@ -65,7 +65,7 @@ class FencingSetup:
         """Return whether a node can be fenced, and why not."""
         if not is_on(self._baseline.cluster.options, "fencing-enabled"):
             return Precondition(PreconditionState.NOT_USED, Phrase("Fencing is turned off.")), []
-        if uses_watchdog_fencing(self._incident, lost.name):
+        if uses_watchdog_fencing(self._data, lost.name):
             return Precondition(PreconditionState.YES, Phrase("The watchdog resets {node}.", node=lost.name)), []
         survivors = [node for node in self._baseline.members if node is not lost]
         devices = {}
@@ -78,7 +78,7 @@ class FencingSetup:
             if all(device.covers_target is not False for device in level)
         ]
         working = [level for level in levels if not any(device.fault for device in level)]
-        if working and any(lost.name in nodes for _, nodes in wrong_targets(self._incident)):  # a check reports that
+        if working and any(lost.name in nodes for _, nodes in wrong_targets(self._data)):  # a check reports that
             return Precondition(
                 PreconditionState.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)
             ), []
@@ -102,7 +102,7 @@ class FencingSetup:
             return level
         words = {"device": level[0].name, "agent": elements[0].attrib["type"]}
         sentence = Phrase("{device} uses {agent}, which cannot fence a node that hangs or has lost power.", **words)
-        fix = tuple(add_fence_devices(self._incident))
+        fix = tuple(add_fence_devices(self._data))
         cause = FailoverObstacle(
             "no-switch", sentence, cib_sources(self._file, elements[0].line), fix, resource=level[0].name
         )
@@ -115,7 +115,7 @@ class FencingSetup:
         if all(device.has_answered for device in level):
             sentence = Phrase("{devices} has just reported the power state of {node}. Nothing was switched.", **words)
             return Precondition(PreconditionState.YES, sentence, is_tried=True)
-        proof = Phrase.joined(device_success_sentences(self._incident, name) for name in names)
+        proof = Phrase.joined(device_success_sentences(self._data, name) for name in names)
         if all(device.covers_target for device in level):
             return Precondition(
                 PreconditionState.YES, Phrase("{devices} is configured to fence {node}.", **words), proof=proof
@@ -163,10 +163,10 @@ class FencingSetup:
         )
         covers_target = True if check in ("static-list", "none") or lost.key in plugin_hosts else None
         if device.element.attrib.get("type") in _SBD_AGENTS and not host_lists:
-            covers_target = _has_sbd_slot(self._incident, lost) or covers_target
+            covers_target = _has_sbd_slot(self._data, lost) or covers_target
         answers = [trial for trial in self._trials if (trial.device, trial.target) == (name, lost.name)]
         fault = next(self._device_obstacles(name, lost, survivors), None) or trial_obstacle(
-            self._incident, answers, covers_target=bool(covers_target)
+            self._data, answers, covers_target=bool(covers_target)
         )
         has_answered = bool(answers) and all(trial.answer is FenceTrialResult.ON for trial in answers)
         return DeviceForTarget(name, covers_target or has_answered or None, fault, has_answered=has_answered)
@@ -180,19 +180,19 @@ class FencingSetup:
             value = f"{parameters['pcmk_host_list']} {lost.name}"
             fix = (
                 Phrase("If {device} can switch {node}, add the node to its list:", device=name, node=lost.name),
-                *set_parameter(self._incident, name, "pcmk_host_list", value),
+                *set_parameter(self._data, name, "pcmk_host_list", value),
             )
         return FailoverObstacle("hosts", "", lines, fix)
 
     def _device_obstacles(self, name: str, lost: Node, survivors: list[Node]) -> Iterator[FailoverObstacle]:
         """Yield why no surviving node can use a device, the certain reasons first."""
-        device, incident = self._devices[name], self._incident
+        device, data = self._devices[name], self._data
         if target_role(device) == Role.STOPPED:
             sentence = Phrase("The fence device {device} is disabled (target-role=Stopped).", device=name)
-            fix = Phrase("Enable the device:"), enable_fence_device(incident, name)
+            fix = Phrase("Enable the device:"), enable_fence_device(data, name)
             lines = cib_sources(self._file, line_of(device.meta.get("target-role")))
             yield FailoverObstacle("device-disabled", sentence, lines, fix, resource=name)
-        allowed = [node for node in survivors if node.name in allowed_nodes(incident, device)]
+        allowed = [node for node in survivors if node.name in allowed_nodes(data, device)]
         if not allowed:
             sentence = Phrase(
                 "No node other than {node} may use the fence device {device}.", node=lost.name, device=name
@@ -200,7 +200,7 @@ class FencingSetup:
             lines = cib_sources(
                 self._file, *(location.line for node in survivors for _, location, _ in locations_of(device, node))
             )
-            fix = Phrase("Allow the device on the other nodes. See its constraints:"), constraints_of(incident, name)
+            fix = Phrase("Allow the device on the other nodes. See its constraints:"), constraints_of(data, name)
             yield FailoverObstacle("device-banned", sentence, lines, fix, resource=name)
             return
         yield from self._missing_agent_obstacles(name, allowed)
@@ -209,18 +209,18 @@ class FencingSetup:
             nodes = listed(node.name for node in allowed)
             sentence = Phrase("The fence device {device} failed to start on {nodes}.", device=name, nodes=nodes)
             lines = cib_sources(self._file, *(count.line for count in counts))
-            steps = tuple(try_fence_device(incident, name, lost.name))
+            steps = tuple(try_fence_device(data, name, lost.name))
             yield FailoverObstacle("device-failed", sentence, lines, steps, is_certain=False, resource=name)
 
     def _missing_agent_obstacles(self, name: str, nodes: list[Node]) -> Iterator[FailoverObstacle]:
         program = self._devices[name].element.attrib.get("type", "")
-        rows = [agent_on(self._incident, node.name, f"stonith:{program}") for node in nodes]
+        rows = [agent_on(self._data, node.name, f"stonith:{program}") for node in nodes]
         if all(row is not None and not row.installed for row in rows):
             names = listed(node.name for node in nodes)
             sentence = Phrase("The agent {agent} is not installed on {node}.", agent=program, node=names)
             fix = (
                 Phrase("Install {agent} on {node}. It must then be listed here:", agent=program, node=names),
-                installed_fence_agents(self._incident).on(nodes[0].name),
+                installed_fence_agents(self._data).on(nodes[0].name),
             )
             yield FailoverObstacle("no-agent", sentence, tuple(row.source for row in rows if row), fix, resource=name)
 
@@ -232,13 +232,13 @@ class FencingSetup:
                 Phrase(
                     "Add a fence device for {node}, or add it to the hosts of one that can switch it:", node=lost.name
                 ),
-                show_resource(self._incident, devices[0].name),
+                show_resource(self._data, devices[0].name),
             ]
         return FailoverObstacle(
             "no-device",
             Phrase("No fence device is configured for {node}.", node=lost.name),
             tuple(source for host_list_fault in host_lists for source in host_list_fault.sources),
-            tuple(fix or add_fence_devices(self._incident)),
+            tuple(fix or add_fence_devices(self._data)),
             node=lost.name,
         )
 
@@ -247,9 +247,9 @@ def _level_rank(level: list[DeviceForTarget]) -> tuple[bool, bool]:
     return all(device.has_answered for device in level), all(device.covers_target for device in level)
 
 
-def _has_sbd_slot(incident: Incident, node: Node) -> bool:
+def _has_sbd_slot(data: ClusterData, node: Node) -> bool:
     """Return whether a node has a slot on each disk of sbd whose slots are known."""
-    slots = [slot for _, facts in machine_facts(incident) for slot in facts.sbd_slots]
+    slots = [slot for _, facts in machine_facts(data) for slot in facts.sbd_slots]
     return bool(slots) and {slot.disk for slot in slots} == {
         slot.disk for slot in slots if slot.node.lower() == node.key
     }

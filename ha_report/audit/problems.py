@@ -6,7 +6,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.audit.failover_obstacle import FailoverObstacle
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import OcfRc
 from ha_report.diagnosis.advice import for_this_cluster
@@ -80,7 +80,7 @@ class _Draft:
 
 
 def scenarios_and_problems(
-    incident: Incident, outcomes: Sequence[ScenarioOutcome]
+    data: ClusterData, outcomes: Sequence[ScenarioOutcome]
 ) -> tuple[tuple[Scenario, ...], tuple[Problem, ...]]:
     """Return the scenarios with their levels, and the problems.  The losses of nodes have to come first."""
     drafts: dict[tuple[object, ...], _Draft] = {}
@@ -104,7 +104,7 @@ def scenarios_and_problems(
                 draft.nodes.append(scenario.node)
                 by_cause |= {pair: draft for pair in pairs if pair not in by_cause}
             draft.scenarios.append(number)
-    return tuple(map(_with_levels, outcomes)), tuple(_problem_from_draft(incident, draft) for draft in drafts.values())
+    return tuple(map(_with_levels, outcomes)), tuple(_problem_from_draft(data, draft) for draft in drafts.values())
 
 
 def _cause_key(trouble: ServiceProblem) -> tuple[object, ...]:
@@ -129,7 +129,7 @@ def _with_levels(outcome: ScenarioOutcome) -> Scenario:
     return outcome.scenario._replace(impacts=impacts, level=most_severe(trouble.level for trouble in outcome.troubles))
 
 
-def _problem_from_draft(incident: Incident, draft: _Draft) -> Problem:
+def _problem_from_draft(data: ClusterData, draft: _Draft) -> Problem:
     first = draft.troubles[0]
     distinct = list({str(cause.sentence): cause for cause in reversed(first.causes)}.values())[::-1]
     causes = distinct[:_MAX_CAUSES]
@@ -146,8 +146,8 @@ def _problem_from_draft(incident: Incident, draft: _Draft) -> Problem:
         why=Phrase.joined(why),
         resources=tuple(draft.services),
         nodes=tuple(draft.nodes),
-        proof=quotes(incident, (source for cause in causes for source in cause.sources))[:_MAX_LINES],
-        fix=tuple(step for fix in fixes.values() for step in for_this_cluster(incident, fix)),
+        proof=quotes(data, (source for cause in causes for source in cause.sources))[:_MAX_LINES],
+        fix=tuple(step for fix in fixes.values() for step in for_this_cluster(data, fix)),
         scenarios=tuple(dict.fromkeys(draft.scenarios)),
         causes=tuple(
             dict.fromkeys((cause.kind, cause.resource, cause.node) for row in draft.troubles for cause in row.causes)

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.audit.simulated_cluster import Baseline
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import corosync_node_list, stack_facts
 from ha_report.cluster.model.configuration import Member, StackFacts
 from ha_report.cluster.model.core import Source
@@ -34,16 +34,16 @@ class Votes(NamedTuple):
     sources: tuple[Source | None, ...]
 
 
-def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
+def quorum_after(data: ClusterData, baseline: Baseline, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
     """Return whether quorum holds after the loss of a node, and why not."""
     if baseline.cluster.no_quorum_policy == "ignore":
         return Precondition(
             PreconditionState.NOT_USED, Phrase("The cluster ignores quorum (no-quorum-policy=ignore).")
         ), []
-    votes, nodes = _vote_settings(incident), [node for node in baseline.cluster.nodes if not node.is_remote]
+    votes, nodes = _vote_settings(data), [node for node in baseline.cluster.nodes if not node.is_remote]
     survivors = [node for node in baseline.members if node is not lost]
-    remaining_votes = sum(_votes_of(incident, node) for node in survivors)
-    configured_votes = sum(_votes_of(incident, node) for node in corosync_node_list(incident) or nodes)
+    remaining_votes = sum(_votes_of(data, node) for node in survivors)
+    configured_votes = sum(_votes_of(data, node) for node in corosync_node_list(data) or nodes)
     if votes.device_votes is not None:
         remaining_votes += votes.device_votes
         configured_votes += votes.device_votes
@@ -57,7 +57,7 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
         survivors
         and 2 * remaining_votes == expected
         and votes.tie_breaker
-        and (wins := _wins_tie(incident, votes, survivors)) is not False
+        and (wins := _wins_tie(data, votes, survivors)) is not False
     ):
         sentence = Phrase("Half of the votes remain, and auto_tie_breaker decides.")
         state = PreconditionState.YES if wins else PreconditionState.NOT_KNOWN
@@ -71,15 +71,13 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
         sentence = Phrase.joined((count_sentence, tie))
     else:
         sentence = count_sentence
-    cause = FailoverObstacle(
-        "no-quorum", sentence, votes.sources, tuple(_fix_steps(incident, votes, absent, len(nodes)))
-    )
+    cause = FailoverObstacle("no-quorum", sentence, votes.sources, tuple(_fix_steps(data, votes, absent, len(nodes))))
     return Precondition(PreconditionState.NO, count_sentence), [cause]
 
 
-@per_incident
-def _vote_settings(incident: Incident) -> Votes:
-    stacks = stack_facts(incident)[::-1]
+@per_cluster
+def _vote_settings(data: ClusterData) -> Votes:
+    stacks = stack_facts(data)[::-1]
     runtime_facts = [stack for stack in stacks if stack.total_votes is not None and stack.expected_votes]
     runtime_facts.sort(key=attrgetter("total_votes"), reverse=True)
     settings = {row.name: row for stack in reversed(stacks) for row in (*stack.settings, *stack.loaded)}
@@ -94,7 +92,7 @@ def _vote_settings(incident: Incident) -> Votes:
     expected = None
     if expected_votes_facts:
         sources.append(expected_votes_facts.sources.get("expected_votes"))
-        if runtime_facts or not corosync_node_list(incident):
+        if runtime_facts or not corosync_node_list(data):
             expected = expected_votes_facts.expected_votes
     if runtime_facts:
         sources.append(runtime_facts[0].sources.get("device_votes"))
@@ -125,28 +123,28 @@ def _device_votes(stack: StackFacts) -> int | None:
     return next((row.votes for row in stack.nodes if row.id == 0), None)
 
 
-def _corosync_member(incident: Incident, node: Node) -> Member | None:
-    return next((row for row in corosync_node_list(incident) if node.name == row.name or node.id == str(row.id)), None)
+def _corosync_member(data: ClusterData, node: Node) -> Member | None:
+    return next((row for row in corosync_node_list(data) if node.name == row.name or node.id == str(row.id)), None)
 
 
-def _votes_of(incident: Incident, node: Node | Member) -> int:
-    member = node if isinstance(node, Member) else _corosync_member(incident, node)
+def _votes_of(data: ClusterData, node: Node | Member) -> int:
+    member = node if isinstance(node, Member) else _corosync_member(data, node)
     return 1 if member is None or member.votes is None else member.votes
 
 
-def _wins_tie(incident: Incident, votes: Votes, survivors: list[Node]) -> bool | None:
+def _wins_tie(data: ClusterData, votes: Votes, survivors: list[Node]) -> bool | None:
     """Return whether the node that breaks a tie is among those that remain."""
-    ids = [row.id for row in corosync_node_list(incident) if row.id is not None]
+    ids = [row.id for row in corosync_node_list(data) if row.id is not None]
     if not ids or votes.tie_breaker not in ("lowest", "highest"):
         return None
     tie_breaker_id = min(ids) if votes.tie_breaker == "lowest" else max(ids)
     return any(node.id == str(tie_breaker_id) for node in survivors)
 
 
-def _fix_steps(incident: Incident, votes: Votes, absent: list[str], node_count: int) -> Iterator[str]:
+def _fix_steps(data: ClusterData, votes: Votes, absent: list[str], node_count: int) -> Iterator[str]:
     if absent:
         yield Phrase("Start the cluster on {node}:", node=listed(absent))
-        yield from (start_cluster(incident).on(name) for name in absent)
+        yield from (start_cluster(data).on(name) for name in absent)
         return
     if votes.has_device:
         yield Phrase("Repair the quorum device. This must then show its vote on each node:")

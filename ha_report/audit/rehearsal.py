@@ -20,7 +20,7 @@ from ha_report.audit.simulate_failure import (
 )
 from ha_report.audit.simulated_cluster import Baseline, Instance
 from ha_report.audit.why_service_is_down import ScenarioExplainer, absent_node_obstacles
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
 from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail
@@ -43,16 +43,16 @@ _MAX_WORK = 300_000  # resources times nodes, over all failures of resources: so
 NO_CIB = Phrase("No failover was rehearsed: that needs the CIB as XML (cib.xml, or the output of `cibadmin --query`).")
 
 
-def rehearsal_of(incident: Incident, trials: Sequence[FenceTrial] = (), *, with_resources: bool = True) -> Rehearsal:
+def rehearsal_of(data: ClusterData, trials: Sequence[FenceTrial] = (), *, with_resources: bool = True) -> Rehearsal:
     """Simulate the loss of each node and, if `with_resources` is true, the failure of each resource."""
     state: EvaluatedCib | StateFile | None
-    if state := latest_evaluation(incident):
+    if state := latest_evaluation(data):
         baseline = Baseline.from_placement(state.placement)
-    elif state := latest_configuration(incident):
-        baseline = Baseline.from_cib(state.root, time_of(incident, state))
+    elif state := latest_configuration(data):
+        baseline = Baseline.from_cib(state.root, time_of(data, state))
     else:
         return Rehearsal(notes=(NO_CIB,))
-    simulator = _Simulator(incident, baseline, state.file, trials)
+    simulator = _Simulator(data, baseline, state.file, trials)
     outcomes = []
     if any(baseline.running.values()):
         outcomes = [simulator.node_loss_outcome(node) for node in baseline.cluster.nodes if _can_be_lost(node)]
@@ -60,7 +60,7 @@ def rehearsal_of(incident: Incident, trials: Sequence[FenceTrial] = (), *, with_
             outcomes += simulator.resource_failure_outcomes()
     services = tuple(_audited_service(name, instances) for name, instances in baseline.running.items())
     notes = tuple(_notes(baseline, state, simulator.skipped_count))
-    return Rehearsal(services, *scenarios_and_problems(incident, outcomes), notes)
+    return Rehearsal(services, *scenarios_and_problems(data, outcomes), notes)
 
 
 def _can_be_lost(node: Node) -> bool:
@@ -110,22 +110,22 @@ class _PlannedFailure(NamedTuple):
 class _Simulator:
     """Simulates the failures of one cluster."""
 
-    def __init__(self, incident: Incident, baseline: Baseline, file: str, trials: Sequence[FenceTrial]) -> None:
-        self._incident, self._baseline, self._file = incident, baseline, file
-        self._fencing = FencingSetup(incident, baseline, file, trials)
+    def __init__(self, data: ClusterData, baseline: Baseline, file: str, trials: Sequence[FenceTrial]) -> None:
+        self._data, self._baseline, self._file = data, baseline, file
+        self._fencing = FencingSetup(data, baseline, file, trials)
         self._components, self.skipped_count = ResourceComponents(baseline), 0
 
     def node_loss_outcome(self, node: Node) -> ScenarioOutcome:
         """Return what happens when a node vanishes."""
         baseline = self._baseline
-        quorum, quorum_obstacles = (None, []) if node.is_remote else quorum_after(self._incident, baseline, node)
+        quorum, quorum_obstacles = (None, []) if node.is_remote else quorum_after(self._data, baseline, node)
         fencing, fencing_obstacles = self._fencing.assess_node_loss(node)
         scenario = Scenario(node.name, (), quorum=quorum, fencing=fencing)
         if [node] == baseline.members:
             impacts = [
                 ServiceImpact(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances
             ]
-            causes = tuple(absent_node_obstacles(self._incident, self._file, baseline.cluster))
+            causes = tuple(absent_node_obstacles(self._data, self._file, baseline.cluster))
             return _outcome(
                 scenario, impacts, [ServiceProblem(ProblemKind.NO_NODE, impact, causes) for impact in impacts]
             )
@@ -147,7 +147,7 @@ class _Simulator:
                 task, interval_ms = ("monitor", 60_000) if host in connection.active_on else ("start", 0)
                 failure = what_if.SimulatedFailure(connection, host, task, OcfRc.UNKNOWN_ERROR, interval_ms)
                 root = what_if.with_failure(root, failure)
-        return simulate(self._baseline, self._incident, root, partial(self._components.schedule, names))
+        return simulate(self._baseline, self._data, root, partial(self._components.schedule, names))
 
     def _outcome_without_quorum(
         self, scenario: Scenario, node: Node, causes: list[FailoverObstacle]
@@ -160,9 +160,7 @@ class _Simulator:
         else:
             result = self._simulate_loss(node, keeps_quorum=False)
             impacts = [
-                *filter(
-                    None, (impact_on_service(baseline, self._incident, result, service) for service in result.running)
-                )
+                *filter(None, (impact_on_service(baseline, self._data, result, service) for service in result.running))
             ]
         outages = [impact for impact in impacts if impact.ending in _DOWN_OUTCOMES]
         return _outcome(
@@ -191,12 +189,10 @@ class _Simulator:
         return _outcome(outcome.scenario, impacts, troubles)
 
     def _evaluate(self, scenario: Scenario, result: SimulationResult) -> ScenarioOutcome:
-        baseline, incident = self._baseline, self._incident
-        explanation = ScenarioExplainer(self._incident, self._file, result, scenario.node)
-        impacts = [
-            *filter(None, (impact_on_service(baseline, incident, result, service) for service in result.running))
-        ]
-        impacts, troubles = [with_last_run(incident, impact) for impact in impacts], []
+        baseline, data = self._baseline, self._data
+        explanation = ScenarioExplainer(self._data, self._file, result, scenario.node)
+        impacts = [*filter(None, (impact_on_service(baseline, data, result, service) for service in result.running))]
+        impacts, troubles = [with_last_run(data, impact) for impact in impacts], []
         for impact in impacts:
             if impact.ending in _DOWN_OUTCOMES:
                 stopped = stopped_members(baseline.running[impact.service], result.running[impact.service])
@@ -213,7 +209,7 @@ class _Simulator:
             else:
                 if causes := result.failed_starts.get(impact.service, []):
                     troubles.append(ServiceProblem(ProblemKind.START, impact, tuple(causes)))
-                others = [*possible_obstacles(baseline, incident, result, impact.service)]
+                others = [*possible_obstacles(baseline, data, result, impact.service)]
             troubles += [
                 ServiceProblem(ProblemKind.START, impact, (cause,)) for cause in others
             ]  # each is a problem of its own
@@ -223,7 +219,7 @@ class _Simulator:
         """Return what happens when each resource fails, and does not start on its node again."""
         waiting: dict[str, list[_PlannedFailure]] = {}
         for service, instance in failing_instances(self._baseline):
-            reaction = reaction_to(self._incident, self._baseline.cluster, instance)
+            reaction = reaction_to(self._data, self._baseline.cluster, instance)
             waiting.setdefault(service, []).append(_PlannedFailure(service, instance, reaction))
         outcomes: dict[str, list[ScenarioOutcome]] = {service: [] for service in waiting}
         work = 0
@@ -266,9 +262,7 @@ class _Simulator:
         for (service, instance, reaction), part in batch:
             scenario = Scenario(instance.host.name, (), service, (instance.name,))
             if reaction.outcome is None:
-                result = result or simulate(
-                    self._baseline, self._incident, root, partial(self._components.schedule, names)
-                )
+                result = result or simulate(self._baseline, self._data, root, partial(self._components.schedule, names))
                 affected = self._components.affected(instance.resource.outermost, part)
                 running = {name: instances for name, instances in result.running.items() if name in affected}
                 yield self._evaluate(scenario, result._replace(running=running))

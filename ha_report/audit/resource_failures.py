@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.audit.simulate_failure import moves_after_failures
 from ha_report.audit.simulated_cluster import Baseline, Instance
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.diagnosis.advice import set_default, set_meta, show_resource
 from ha_report.diagnosis.reason_chain.remedies import remedies
@@ -83,31 +83,31 @@ def _recurring_monitor(instance: Instance) -> Element | None:
     return None
 
 
-def reaction_to(incident: Incident, cluster: ClusterModel, instance: Instance) -> Reaction:
+def reaction_to(data: ClusterData, cluster: ClusterModel, instance: Instance) -> Reaction:
     """Return how the cluster reacts when an instance fails and does not start on its node again."""
     resource, name, interval_ms = instance.resource, instance.name, monitor_interval_ms(instance)
     if not resource.managed:
         reasons = (*setting_reasons(cluster, resource), *node_reasons(cluster, instance.node))
         for reason in reasons:
             return _no_recovery_reaction(
-                reason.kind, Phrase("{sentence}.", sentence=reason.text), reason.line, remedies(incident, reason)
+                reason.kind, Phrase("{sentence}.", sentence=reason.text), reason.line, remedies(data, reason)
             )
     if not interval_ms:
         return Reaction(outcome=ServiceOutcome.NOT_NOTICED)  # a check reports that
     on_fail = on_fail_of(cluster, resource, "monitor", interval_ms)
     if on_fail in _NO_RECOVERY:
         sentence = Phrase("The monitor of {resource} has on-fail={value}.", resource=name, value=_NO_RECOVERY[on_fail])
-        fix = Phrase("Remove on-fail from the monitor unless it is intended:"), show_resource(incident, name)
+        fix = Phrase("Remove on-fail from the monitor unless it is intended:"), show_resource(data, name)
         return _no_recovery_reaction("on-fail", sentence, (_recurring_monitor(instance) or resource.element).line, fix)
     if on_fail <= OnFail.RESTART and not moves_after_failures(cluster, resource):
         could_move = resource.outermost.kind < ResourceKind.CLONE or instance.promoted
         if could_move:
-            return _reaction_without_threshold(incident, cluster, instance)
+            return _reaction_without_threshold(data, cluster, instance)
         return Reaction(outcome=ServiceOutcome.NOT_RECOVERED)
     return Reaction(on_fail, resource.critical)
 
 
-def _reaction_without_threshold(incident: Incident, cluster: ClusterModel, instance: Instance) -> Reaction:
+def _reaction_without_threshold(data: ClusterData, cluster: ClusterModel, instance: Instance) -> Reaction:
     threshold, advice = instance.resource.meta.get("migration-threshold"), Phrase("Let it move after some failures:")
     if threshold is None:
         sentence = Phrase(
@@ -115,14 +115,14 @@ def _reaction_without_threshold(incident: Incident, cluster: ClusterModel, insta
         )
         line = line_of(option(cluster.options, "start-failure-is-fatal"))
         return _no_recovery_reaction(
-            "no-threshold", sentence, line, (advice, *set_default(incident, "migration-threshold", "3"))
+            "no-threshold", sentence, line, (advice, *set_default(data, "migration-threshold", "3"))
         )
     sentence = Phrase(
         "With migration-threshold={value}, {resource} is started on the same node again and again.",
         value=str(threshold),
         resource=instance.name,
     )
-    fix = advice, *set_meta(incident, instance.name, "migration-threshold", "3")
+    fix = advice, *set_meta(data, instance.name, "migration-threshold", "3")
     return _no_recovery_reaction("no-threshold", sentence, line_of(threshold), fix)
 
 

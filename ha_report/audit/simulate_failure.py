@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.audit.simulated_cluster import Baseline, Instance, instances_of
 from ha_report.audit.untested_needs import untested_takeovers
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.node_network import network_at
@@ -39,7 +39,7 @@ class SimulationResult(NamedTuple):
 
 
 def simulate(
-    baseline: Baseline, incident: Incident, root: Element, decide: Callable[[Element], SchedulerResult]
+    baseline: Baseline, data: ClusterData, root: Element, decide: Callable[[Element], SchedulerResult]
 ) -> SimulationResult:
     """Simulate the cluster's response to the failure that was injected into the CIB `root`."""
     failed: dict[str, list[FailoverObstacle]] = {}
@@ -51,13 +51,13 @@ def simulate(
         previous_count = len(start_obstacles)
         for service, instances in running.items():
             for instance in _newly_started(baseline.running[service], instances):
-                obstacle = _first_certain_obstacle(obstacles_to_start(incident, instance, instance.node))
+                obstacle = _first_certain_obstacle(obstacles_to_start(data, instance, instance.node))
                 if obstacle is not None and obstacle not in start_obstacles:
                     failed.setdefault(service, []).append(obstacle)
                     other_obstacles.setdefault(service, []).extend(
-                        _other_obstacles(incident, instances, instance.node, obstacle)
+                        _other_obstacles(data, instances, instance.node, obstacle)
                     )
-                    root = _with_failed_starts(root, after.cluster, incident, instance, start_obstacles)
+                    root = _with_failed_starts(root, after.cluster, data, instance, start_obstacles)
                     break
         if len(start_obstacles) == previous_count:
             break
@@ -65,14 +65,14 @@ def simulate(
 
 
 def _other_obstacles(
-    incident: Incident, instances: list[Instance], node: Node, fatal: FailoverObstacle
+    data: ClusterData, instances: list[Instance], node: Node, fatal: FailoverObstacle
 ) -> Iterator[FailoverObstacle]:
     """Yield the other obstacles of a service on a node."""
     causes = (
         cause
         for instance in instances
         if instance.node is node
-        for cause in obstacles_to_start(incident, instance, node) or ()
+        for cause in obstacles_to_start(data, instance, node) or ()
     )
     return (cause for cause in causes if cause != fatal)
 
@@ -88,7 +88,7 @@ def _newly_started(before: list[Instance], after: list[Instance]) -> list[Instan
 
 
 def _with_failed_starts(
-    root: Element, cluster: ClusterModel, incident: Incident, tried: Instance, start_obstacles: list[FailoverObstacle]
+    root: Element, cluster: ClusterModel, data: ClusterData, tried: Instance, start_obstacles: list[FailoverObstacle]
 ) -> Element:
     """Return the CIB with a failed start injected, and append its obstacle to `start_obstacles`.
 
@@ -99,7 +99,7 @@ def _with_failed_starts(
     for node in cluster.nodes:
         obstacle = None
         if node.is_available:
-            obstacle = _first_certain_obstacle(obstacles_to_start(incident, tried, node))
+            obstacle = _first_certain_obstacle(obstacles_to_start(data, tried, node))
         if obstacle is None or obstacle in start_obstacles or obstacle.rc is None:
             continue
         is_blocked = obstacle.kind == "no-agent" and on_fail_of(cluster, resource, "stop", 0) == OnFail.BLOCK
@@ -117,14 +117,14 @@ def moves_after_failures(cluster: ClusterModel, resource: Resource) -> bool:
 
 
 def impact_on_service(
-    baseline: Baseline, incident: Incident, result: SimulationResult, service: str
+    baseline: Baseline, data: ClusterData, result: SimulationResult, service: str
 ) -> ServiceImpact | None:
     """Return the outcome for a service; None if it is unaffected."""
     before, after = baseline.running[service], result.running[service]
     if _placement_counts(before) == _placement_counts(after):
         return None
     new = _newly_started(before, after)
-    start = StartPrediction.FAILS if service in result.failed_starts else _predict_start(incident, new)
+    start = StartPrediction.FAILS if service in result.failed_starts else _predict_start(data, new)
     stopped = stopped_members(before, after)
     if not after:
         return ServiceImpact(service, ServiceOutcome.DOWN, start=start)
@@ -161,8 +161,8 @@ def stopped_members(before: list[Instance], after: list[Instance]) -> tuple[str,
     return tuple(name for name in dict.fromkeys(names) if name not in still_running)
 
 
-def _predict_start(incident: Incident, new: list[Instance]) -> StartPrediction | None:
-    per_instance = [obstacles_to_start(incident, instance, instance.node) for instance in new]
+def _predict_start(data: ClusterData, new: list[Instance]) -> StartPrediction | None:
+    per_instance = [obstacles_to_start(data, instance, instance.node) for instance in new]
     if any(per_instance):
         return StartPrediction.MAY_FAIL
     if None in per_instance:
@@ -171,11 +171,11 @@ def _predict_start(incident: Incident, new: list[Instance]) -> StartPrediction |
 
 
 def possible_obstacles(
-    baseline: Baseline, incident: Incident, result: SimulationResult, service: str
+    baseline: Baseline, data: ClusterData, result: SimulationResult, service: str
 ) -> Iterator[FailoverObstacle]:
     """Yield what may keep a service from starting where it ends up."""
     for instance in _newly_started(baseline.running[service], result.running[service]):
-        yield from obstacles_to_start(incident, instance, instance.node) or ()
+        yield from obstacles_to_start(data, instance, instance.node) or ()
 
 
 def is_tie(after: SchedulerResult, instance: Instance) -> bool:
@@ -185,7 +185,7 @@ def is_tie(after: SchedulerResult, instance: Instance) -> bool:
     return any(after.score(instance.resource, node) == best for node in others)
 
 
-def obstacles_to_start(incident: Incident, instance: Instance, node: Node) -> tuple[FailoverObstacle, ...] | None:
+def obstacles_to_start(data: ClusterData, instance: Instance, node: Node) -> tuple[FailoverObstacle, ...] | None:
     """Return the certain and possible obstacles to starting a primitive on a node; None if the files cannot show them."""
     if instance.resource.is_bundled:
         return None
@@ -194,16 +194,16 @@ def obstacles_to_start(incident: Incident, instance: Instance, node: Node) -> tu
         FailoverObstacle(
             fault.kind,
             fault.parts[0].sentence,
-            sources=start_proof(incident, name, fault),
+            sources=start_proof(data, name, fault),
             fix=(*fault.fix, *fault.verify),
             is_certain=fault.rc is not None,
             resource=name,
             node=node.name,
             rc=fault.rc,
         )
-        for fault in spare_faults(incident, name, node.name)
+        for fault in spare_faults(data, name, node.name)
     )
-    has_facts = network_at(incident, node.name, None) if is_address else system_of(incident, node.name).agents
-    if causes or (has_facts and (name, node.name) not in untested_takeovers(incident)):
+    has_facts = network_at(data, node.name, None) if is_address else system_of(data, node.name).agents
+    if causes or (has_facts and (name, node.name) not in untested_takeovers(data)):
         return causes
     return None

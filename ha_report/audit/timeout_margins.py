@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.checks.measurements import NEAR_LIMIT_SHARE, durations_of, has_pandas, pauses_of
 from ha_report.results.audit import Margin
 
@@ -16,13 +16,13 @@ _MAX_ROWS = 8  # of each table
 _PLOT_END = 1.25  # as a multiple of the limit
 
 
-def margins_of(incident: Incident) -> tuple[Margin, ...]:
+def margins_of(data: ClusterData) -> tuple[Margin, ...]:
     """Return the operations and the nodes whose times were nearest to their limits; none without pandas."""
     if not has_pandas():
         return ()
     return (
-        *_tightest_margins(durations_of(incident), "resource", "operation"),
-        *_tightest_margins(pauses_of(incident), "node"),
+        *_tightest_margins(durations_of(data), "resource", "operation"),
+        *_tightest_margins(pauses_of(data), "node"),
     )
 
 

@@ -5,7 +5,7 @@ A service's "needs" are the files, accounts and ports that it uses; `collect` re
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.nodes.access_results import are_needs_tested
@@ -30,16 +30,16 @@ _AGENTS_WITHOUT_NEEDS = lazy_compile(
 _SUPPORTING_FILES = {"sockets.txt", "ip_addr.txt", "disks.txt"}
 
 
-def has_recorded_needs(incident: Incident) -> bool:
+def has_recorded_needs(data: ClusterData) -> bool:
     """Return whether the collector of these files tried to record needs."""
-    return any(system_of(incident, node).needs for node in known_nodes(incident))
+    return any(system_of(data, node).needs for node in known_nodes(data))
 
 
-@per_incident
-def _takeovers(incident: Incident) -> list[Inquiry]:
+@per_cluster
+def _takeovers(data: ClusterData) -> list[Inquiry]:
     """Return each pair of a running service and a spare node that could take it over."""
-    with_needs = (row for row in services(incident) if _may_have_needs(row.configured.agent))
-    inquiries = (inquiry_into(incident, row.configured.id, node) for row in with_needs for node in row.spares)
+    with_needs = (row for row in services(data) if _may_have_needs(row.configured.agent))
+    inquiries = (inquiry_into(data, row.configured.id, node) for row in with_needs for node in row.spares)
     return [inquiry for inquiry in inquiries if inquiry and runs_elsewhere(inquiry)]
 
 
@@ -47,44 +47,43 @@ def _may_have_needs(agent: str | None) -> bool:
     return agent is None or not _AGENTS_WITHOUT_NEEDS.match(agent)
 
 
-@per_incident
-def untested_takeovers(incident: Incident) -> frozenset[tuple[str, str]]:
+@per_cluster
+def untested_takeovers(data: ClusterData) -> frozenset[tuple[str, str]]:
     """Return each resource and spare for which a test is missing."""
-    return frozenset((row.resource, row.node) for row in _takeovers(incident) if not _is_fully_tested(row))
+    return frozenset((row.resource, row.node) for row in _takeovers(data) if not _is_fully_tested(row))
 
 
 def _is_fully_tested(inquiry: Inquiry) -> bool:
-    incident, nodes = inquiry.incident, (inquiry.peers[0], inquiry.node)
-    return are_needs_tested(incident, inquiry.resource, *nodes) and all(
-        _has_supporting_files(incident, node) and not needs_of(incident, node, inquiry.resource, "cut")
-        for node in nodes
+    data, nodes = inquiry.data, (inquiry.peers[0], inquiry.node)
+    return are_needs_tested(data, inquiry.resource, *nodes) and all(
+        _has_supporting_files(data, node) and not needs_of(data, node, inquiry.resource, "cut") for node in nodes
     )
 
 
-@per_incident
-def _has_supporting_files(incident: Incident, node: str) -> bool:
-    inputs = grouped(incident.inputs, lambda file: "/".join(file.path.split("/")[-2:]))
+@per_cluster
+def _has_supporting_files(data: ClusterData, node: str) -> bool:
+    inputs = grouped(data.inputs, lambda file: "/".join(file.path.split("/")[-2:]))
     files = [file for name in _SUPPORTING_FILES for file in inputs.get(f"{node}/{name}", [])[-1:]]
     return sum(not (file.is_cut_off or file.skipped) for file in files) == len(_SUPPORTING_FILES)
 
 
-def truncated_state_files(incident: Incident) -> tuple[str, ...]:
+def truncated_state_files(data: ClusterData) -> tuple[str, ...]:
     """Return the truncated files that describe the nodes' state; truncated logs do not affect the checks."""
-    with_facts = {file.file for file in incident.facts}
-    return tuple(file.path for file in incident.inputs if file.is_cut_off and file.path in with_facts)
+    with_facts = {file.file for file in data.facts}
+    return tuple(file.path for file in data.inputs if file.is_cut_off and file.path in with_facts)
 
 
-def coverage_notes(incident: Incident) -> Iterator[str]:
+def coverage_notes(data: ClusterData) -> Iterator[str]:
     """Yield a note on the tested resources of which no process was found."""
-    tested = (row for row in _takeovers(incident) if _is_fully_tested(row))
-    if names := [row.resource for row in tested if not needs_of(incident, row.peers[0], row.resource, "process")]:
+    tested = (row for row in _takeovers(data) if _is_fully_tested(row))
+    if names := [row.resource for row in tested if not needs_of(data, row.peers[0], row.resource, "process")]:
         yield Phrase("No process of {resources} was found: only declared needs were tested.", resources=listed(names))
 
 
-def harmless_differences(incident: Incident) -> tuple[str, ...]:
+def harmless_differences(data: ClusterData) -> tuple[str, ...]:
     """Return the files, packages and kernel settings that differ harmlessly between a service's node and a spare."""
-    takeovers = [row for row in _takeovers(incident) if _is_fully_tested(row)]
-    faults = [fault for row in takeovers for fault in spare_faults(incident, row.resource, row.node)]
+    takeovers = [row for row in _takeovers(data) if _is_fully_tested(row)]
+    faults = [fault for row in takeovers for fault in spare_faults(data, row.resource, row.node)]
     faulty = {fault.culprit for fault in faults}
     faulty |= {word for fault in faults for line in fault.parts[0].proof[:1] for word in line.text.split()}
     names = {name for row in takeovers for name in _differing_items(SpareComparison(row))}
@@ -93,7 +92,7 @@ def harmless_differences(incident: Incident) -> tuple[str, ...]:
 
 def _differing_items(service: SpareComparison) -> Iterator[str]:
     yield from filter(service.has_other_settings, service.digests)
-    if not spare_faults(service.incident, service.inquiry.resource, service.inquiry.node):  # a fault may hide files
+    if not spare_faults(service.data, service.inquiry.resource, service.inquiry.node):  # a fault may hide files
         yield from _files_on_one_node_only(service)
     yield from (
         name
@@ -101,7 +100,7 @@ def _differing_items(service: SpareComparison) -> Iterator[str]:
         if feature_release(here) == feature_release(there)
     )
     spare_values, active_values = (
-        {row.name: row.value for row in system_of(service.incident, node).sysctls} for node in service.nodes.values()
+        {row.name: row.value for row in system_of(service.data, node).sysctls} for node in service.nodes.values()
     )
     yield from (name for name, value in spare_values.items() if active_values.get(name, value) != value)
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.audit.failover_obstacle import FailoverObstacle, cib_sources
 from ha_report.audit.simulate_failure import SimulationResult
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_type, primitives_in
 from ha_report.diagnosis.reason_chain.attribute_agents import CONNECTIVITY_AGENTS, attribute_setters
 from ha_report.diagnosis.reason_chain.changes import CHANGE
@@ -30,8 +30,8 @@ _NODE_LOSS_KINDS = ("node-lost", "node-lost-for-good", "node-offline", "remote-o
 class ScenarioExplainer:
     """Explains the outcome of one simulated failure on `node`."""
 
-    def __init__(self, incident: Incident, file: str, result: SimulationResult, node: str) -> None:
-        self._incident, self._file, self._result, self._node = incident, file, result, node
+    def __init__(self, data: ClusterData, file: str, result: SimulationResult, node: str) -> None:
+        self._data, self._file, self._result, self._node = data, file, result, node
         self._explainer = Explainer(result.placement)
 
     def causes(self, impact: ServiceImpact, first_stopped: str | None) -> list[FailoverObstacle]:
@@ -61,7 +61,7 @@ class ScenarioExplainer:
         return [cause._replace(is_certain=False, is_intended=cause.resource in service_names) for cause in causes]
 
     def _only_member(self, service: str) -> list[str]:
-        members = primitives_in(self._incident, service)
+        members = primitives_in(self._data, service)
         return members if len(members) == 1 else []
 
     def _obstacles_of_answer(self, answer: PlacementAnswer) -> Iterator[FailoverObstacle]:
@@ -82,7 +82,7 @@ class ScenarioExplainer:
             starts = self._result.start_obstacles
             yield from (cause for cause in starts if cause.resource == reason.resource and reason.node in (None, cause.node))  # fmt: skip
             return
-        cause = _as_obstacle(self._incident, self._file, reason)
+        cause = _as_obstacle(self._data, self._file, reason)
         if reason.kind == "location":
             yield self._reclassify_attribute_ban(cause, reason)
         else:
@@ -93,29 +93,29 @@ class ScenarioExplainer:
         attribute = next((condition for condition in reason.because if condition.kind == "node-attribute"), None)
         if attribute is None:
             return cause
-        setter = attribute_setters(self._incident).get(attribute.name)
+        setter = attribute_setters(self._data).get(attribute.name)
         is_connectivity_attribute = setter is not None and agent_type(setter.agent) in CONNECTIVITY_AGENTS
-        chain = with_origins(self._incident, reason) if is_connectivity_attribute else reason
+        chain = with_origins(self._data, reason) if is_connectivity_attribute else reason
         links = [link for link in links_of(chain) if link.kind != CHANGE]
         return cause._replace(
             kind="no-connectivity" if is_connectivity_attribute else "node-attribute",
             sentence=Phrase.joined(link.text + "." for link in links),
             sources=tuple(source for link in links for source in cib_sources(link.file or self._file, link.line)),
-            fix=remedies(self._incident, chain),
+            fix=remedies(self._data, chain),
             is_certain=setter is not None,
         )
 
 
-def absent_node_obstacles(incident: Incident, file: str, cluster: ClusterModel) -> list[FailoverObstacle]:
+def absent_node_obstacles(data: ClusterData, file: str, cluster: ClusterModel) -> list[FailoverObstacle]:
     """Return why a cluster has only one node online."""
     absent = (node for node in cluster.nodes if not node.is_remote and (node.unclean or not node.online))
-    causes = [_as_obstacle(incident, file, next(node_reasons(cluster, node))) for node in absent]
+    causes = [_as_obstacle(data, file, next(node_reasons(cluster, node))) for node in absent]
     return causes or [_ONLY_NODE]
 
 
-def _as_obstacle(incident: Incident, file: str, reason: Reason) -> FailoverObstacle:
+def _as_obstacle(data: ClusterData, file: str, reason: Reason) -> FailoverObstacle:
     sentence, is_certain = Phrase("{sentence}.", sentence=reason.text), reason.kind not in _UNCERTAIN_KINDS
-    lines, fix = cib_sources(file, reason.line), remedies(incident, reason)
+    lines, fix = cib_sources(file, reason.line), remedies(data, reason)
     return FailoverObstacle(
         reason.kind, sentence, sources=lines, fix=fix, is_certain=is_certain, resource=reason.resource, node=reason.node
     )

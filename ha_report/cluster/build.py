@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import timedelta, timezone
 
 from ha_report.cluster.canonical_names import expand_clones_in_statuses, normalise_node_names
-from ha_report.cluster.cluster_data import ALL_TIMES, Incident, Readings, Window
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Readings, Window
 from ha_report.cluster.event_lookups import time_or_end
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
@@ -31,7 +31,7 @@ _PROGRAM_BY_START_MESSAGE = {"Corosync Cluster ": "corosync", "Starting heartbea
 _DC_ONLY_EVENT_KINDS = {"dc-takeover", "transition-ended", "transition-calculated", "action-failed", "action-requested"}
 
 
-def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> Incident:
+def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> ClusterData:
     """Build the incident from `readings`."""
     normalise_node_names(readings)
     _leave_out_private_arguments(readings)
@@ -48,7 +48,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         if instance.agent is not None
     }
     failed = list(failed_operations(readings.records, agents, recovery_times(events_by_time)))
-    incident = Incident(
+    data = ClusterData(
         sources=sources,
         event_rows=sorted(attribute_agent_lines(readings.events, agents), key=_event_sort_key),
         failed_operations=failed,
@@ -75,13 +75,13 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         line_maps=readings.line_maps,
         asked=window,
     )
-    _add_last_state(incident, agents)
-    return incident if window == ALL_TIMES else _cut_to(window, incident)
+    _add_last_state(data, agents)
+    return data if window == ALL_TIMES else _cut_to(window, data)
 
 
-def _cut_to(window: Window, whole: Incident) -> Incident:
+def _cut_to(window: Window, whole: ClusterData) -> ClusterData:
     """Hide the rows outside a window.  A failure counts by its own time: the scheduler repeats it much later."""
-    incident = replace(
+    data = replace(
         whole,
         whole=whole,
         event_rows=[event for event in whole.event_rows if window.holds(event.time_us)],
@@ -89,25 +89,25 @@ def _cut_to(window: Window, whole: Incident) -> Incident:
             failed for failed in whole.failed_operations if not failed.time or window.holds(microseconds(failed.time))
         ],
     )
-    incident.caveats = [*incident.caveats, *empty_window_caveats(incident, window)]
-    return incident
+    data.caveats = [*data.caveats, *empty_window_caveats(data, window)]
+    return data
 
 
-def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
+def _add_last_state(data: ClusterData, agents: dict[str, str]) -> None:
     """Set the nodes, resources and attributes of the incident to their last known state."""
-    expand_clones_in_statuses(incident)
-    add_failed_and_inactive(incident)
-    incident.strangers = nodes_unknown_to_corosync(incident)
-    if incident.strangers:
-        for snapshot in incident.snapshots:
-            snapshot.nodes = [node for node in snapshot.nodes if node.name not in incident.strangers]
-    status = last_status(incident)
-    candidates = incident.snapshots[::-1]  # an excerpt may list no node
+    expand_clones_in_statuses(data)
+    add_failed_and_inactive(data)
+    data.strangers = nodes_unknown_to_corosync(data)
+    if data.strangers:
+        for snapshot in data.snapshots:
+            snapshot.nodes = [node for node in snapshot.nodes if node.name not in data.strangers]
+    status = last_status(data)
+    candidates = data.snapshots[::-1]  # an excerpt may list no node
     if status:
         candidates.insert(0, status.snapshot)
-    incident.attributes = next((snapshot.attributes for snapshot in candidates if snapshot.attributes), {})
-    incident.nodes = final_node_states(incident)
-    incident.resources = final_resource_states(incident, agents)
+    data.attributes = next((snapshot.attributes for snapshot in candidates if snapshot.attributes), {})
+    data.nodes = final_node_states(data)
+    data.resources = final_resource_states(data, agents)
 
 
 def _event_sort_key(event: Event) -> tuple[int, str, int]:

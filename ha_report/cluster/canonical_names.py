@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.cluster.cluster_data import Incident, Readings
+from ha_report.cluster.cluster_data import ClusterData, Readings
 from ha_report.cluster.config.lookups import CLONES, primitives_in, resource_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import Configuration
@@ -47,19 +47,19 @@ def normalise_node_names(readings: Readings) -> None:
         file.node = canonical(file.node)
 
 
-def expand_clones_in_statuses(incident: Incident) -> None:
+def expand_clones_in_statuses(data: ClusterData) -> None:
     """Replace the clones in statuses with their primitives: crm_mon of Pacemaker 1.0 names only the clone."""
-    for snapshot in incident.snapshots:
+    for snapshot in data.snapshots:
         if snapshot.format == "crm_mon-text":
             snapshot.resources = [
-                row for state in snapshot.resources for row in _primitive_states(incident, snapshot, state)
+                row for state in snapshot.resources for row in _primitive_states(data, snapshot, state)
             ]
 
 
-def _primitive_states(incident: Incident, snapshot: Snapshot, state: ResourceState) -> Iterator[ResourceState]:
+def _primitive_states(data: ClusterData, snapshot: Snapshot, state: ResourceState) -> Iterator[ResourceState]:
     names: Iterable[str] = ()
-    if state.agent is None and (configured := resource_of(incident, state.id)) is None:
+    if state.agent is None and (configured := resource_of(data, state.id)) is None:
         names = dict.fromkeys(base_name(other.id) for other in snapshot.resources if other.parent == state.id)
     elif state.agent is None and configured is not None and configured.kind in (*CLONES, "group"):
-        names = primitives_in(incident, configured.id)
+        names = primitives_in(data, configured.id)
     yield from [state._replace(id=name, parent=state.parent or state.id) for name in names] or [state]

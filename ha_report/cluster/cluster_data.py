@@ -1,4 +1,4 @@
-"""The `Incident` with all data on one cluster, the parser output that it is built from, and its cache."""
+"""The `ClusterData` with all data on one cluster, the parser output that it is built from, and its cache."""
 
 from __future__ import annotations
 
@@ -123,7 +123,7 @@ class Readings:
 
 
 @dataclass(repr=False)
-class Incident:
+class ClusterData:
     """Everything that is known of one incident."""
 
     sources: list[str]  # as given on the command line
@@ -154,7 +154,7 @@ class Incident:
     line_maps: dict[str, LineMap] = field(default_factory=dict)
     asked: Window = ALL_TIMES  # by --from and --to
     # If a window hides some events and failed operations: the same incident with all of them.
-    whole: Incident | None = None
+    whole: ClusterData | None = None
 
     def __repr__(self) -> str:
         """Return only counts, as the rows would fill many pages of a notebook."""
@@ -163,7 +163,7 @@ class Incident:
             "nodes": len(self.nodes), "resources": len(self.resources), "files": len(self.inputs),
         }  # fmt: skip
         summary = ", ".join(f"{count} {name}" for name, count in counts.items())
-        return f"<Incident {self.cluster.name or 'of an unnamed cluster'}: {summary}>"
+        return f"<ClusterData {self.cluster.name or 'of an unnamed cluster'}: {summary}>"
 
     def __getstate__(self) -> dict[str, object]:
         """Leave the cache out of copies, as a copy may be changed."""
@@ -177,7 +177,7 @@ class Incident:
 
     @cached_property
     def cache(self) -> dict[object, object]:
-        """The results of the functions that are `per_incident`."""
+        """The results of the functions that are `per_cluster`."""
         return {}
 
     @cached_property
@@ -188,24 +188,24 @@ class Incident:
         return to_frame(self.event_rows)
 
 
-def with_original_lines(incident: Incident) -> Incident:
+def with_original_lines(data: ClusterData) -> ClusterData:
     """Return the incident with the line numbers of the original files; its lines can no longer be quoted."""
-    if not incident.line_maps:
-        return incident
-    maps = incident.line_maps
+    if not data.line_maps:
+        return data
+    maps = data.line_maps
     return replace(
-        incident,
-        event_rows=in_original_lines(incident.event_rows, maps),
-        failed_operations=in_original_lines(incident.failed_operations, maps),
-        snapshots=in_original_lines(incident.snapshots, maps),
-        inputs=in_original_lines(incident.inputs, maps),
+        data,
+        event_rows=in_original_lines(data.event_rows, maps),
+        failed_operations=in_original_lines(data.failed_operations, maps),
+        snapshots=in_original_lines(data.snapshots, maps),
+        inputs=in_original_lines(data.inputs, maps),
         quotes=Quotes({}),
         line_maps={},
-        whole=incident.whole and with_original_lines(incident.whole),
+        whole=data.whole and with_original_lines(data.whole),
     )
 
 
-def per_incident(function: Function) -> Function:
+def per_cluster(function: Function) -> Function:
     """Cache the results of `function` in its first argument, an incident.  The other arguments must be hashable.
 
     It is given all events, so that a window never changes what things were.
@@ -214,21 +214,21 @@ def per_incident(function: Function) -> Function:
 
 
 def per_window(function: Function) -> Function:
-    """Like `per_incident`, for a function that chooses what is shown."""
+    """Like `per_cluster`, for a function that chooses what is shown."""
     return _cached(function, sees_whole=False)
 
 
 def _cached(function: Function, *, sees_whole: bool) -> Function:
     @wraps(function)
-    def cached(incident: Any, *arguments: Any) -> Any:
+    def cached(data: Any, *arguments: Any) -> Any:
         key = (cached, *arguments)
         try:
-            return incident.cache[key]
+            return data.cache[key]
         except KeyError:
             pass
-        if sees_whole and getattr(incident, "whole", None):
-            return cached(incident.whole, *arguments)
-        result = incident.cache[key] = function(incident, *arguments)
+        if sees_whole and getattr(data, "whole", None):
+            return cached(data.whole, *arguments)
+        result = data.cache[key] = function(data, *arguments)
         return result
 
     return cast("Function", cached)

@@ -8,7 +8,7 @@ from itertools import accumulate, chain
 from operator import attrgetter
 from typing import Generic, TypeGuard, cast
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import Row, grouped
 from ha_report.cluster.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.cluster.model.timed_event import AnyEvent, NodeEvent, TimedEvent, WriterEvent
@@ -27,27 +27,27 @@ _COMMON_KINDS = (
 _MESSAGE_KEY = attrgetter("writer", "kind", "node", "resource", "operation", "value", "rc")  # equal in all files
 
 
-@per_incident
-def events_of(incident: Incident, *kinds: str) -> list[Event]:
+@per_cluster
+def events_of(data: ClusterData, *kinds: str) -> list[Event]:
     """Return the events of `kinds` in order of time, those without a time last."""
-    indexes = sorted(chain.from_iterable(_indexes_by_kind(incident).get(kind, ()) for kind in set(kinds)))
-    return list(map(_truncated_events(incident).__getitem__, indexes))
+    indexes = sorted(chain.from_iterable(_indexes_by_kind(data).get(kind, ()) for kind in set(kinds)))
+    return list(map(_truncated_events(data).__getitem__, indexes))
 
 
-@per_incident
-def timed_events_of(incident: Incident, *kinds: str) -> list[TimedEvent]:
+@per_cluster
+def timed_events_of(data: ClusterData, *kinds: str) -> list[TimedEvent]:
     """Return the events of `kinds` that have a time, in order of time."""
-    return timed_between(events_of(incident, *kinds), -END_OF_TIME, END_OF_TIME)
+    return timed_between(events_of(data, *kinds), -END_OF_TIME, END_OF_TIME)
 
 
-@per_incident
-def _truncated_events(incident: Incident) -> list[Event]:
-    return [event if len(event.text) <= MAX_TEXT_LENGTH else _truncated(event) for event in incident.event_rows]
+@per_cluster
+def _truncated_events(data: ClusterData) -> list[Event]:
+    return [event if len(event.text) <= MAX_TEXT_LENGTH else _truncated(event) for event in data.event_rows]
 
 
-@per_incident
-def _indexes_by_kind(incident: Incident) -> dict[str, list[int]]:
-    kinds = [event.kind for event in incident.event_rows]
+@per_cluster
+def _indexes_by_kind(data: ClusterData) -> dict[str, list[int]]:
+    kinds = [event.kind for event in data.event_rows]
     return grouped(range(len(kinds)), kinds.__getitem__)
 
 
@@ -57,61 +57,59 @@ def _truncated(event: Event) -> Event:
     return event._replace(text=event.text[:MAX_TEXT_LENGTH], reason=reason, value=value)
 
 
-@per_incident
-def written_by(incident: Incident, node: str | None, kinds: tuple[str, ...] = _COMMON_KINDS) -> list[Event]:
+@per_cluster
+def written_by(data: ClusterData, node: str | None, kinds: tuple[str, ...] = _COMMON_KINDS) -> list[Event]:
     """Return the events of `kinds`, by default a few common ones, in the node's own logs, in order of time."""
-    return _events_by_writer(incident, kinds).get(node, []) if node else []
+    return _events_by_writer(data, kinds).get(node, []) if node else []
 
 
-@per_incident
-def _events_by_writer(incident: Incident, kinds: tuple[str, ...]) -> dict[str | None, list[Event]]:
-    return grouped(events_of(incident, *kinds), attrgetter("writer"))
+@per_cluster
+def _events_by_writer(data: ClusterData, kinds: tuple[str, ...]) -> dict[str | None, list[Event]]:
+    return grouped(events_of(data, *kinds), attrgetter("writer"))
 
 
-@per_incident
-def cluster_events(incident: Incident) -> list[Event]:
+@per_cluster
+def cluster_events(data: ClusterData) -> list[Event]:
     """Return the events without those of systemd and the kernel, which every machine logs."""
-    return [event for event in incident.event_rows if event.program not in SYSTEM_PROGRAMS]
+    return [event for event in data.event_rows if event.program not in SYSTEM_PROGRAMS]
 
 
-def events_at(incident: Incident, sources: Collection[Source | None]) -> dict[Source, Event]:
+def events_at(data: ClusterData, sources: Collection[Source | None]) -> dict[Source, Event]:
     """Return the events at `sources`, keyed by source."""
     lines = {source.line for source in sources if source}
-    candidates = ((Source(event.file, event.line), event) for event in incident.event_rows if event.line in lines)
+    candidates = ((Source(event.file, event.line), event) for event in data.event_rows if event.line in lines)
     return {source: event for source, event in candidates if source in sources}
 
 
-def results_of(incident: Incident, resource: str) -> list[Event]:
+def results_of(data: ClusterData, resource: str) -> list[Event]:
     """Return the results of the operations of `resource`, a name without an instance number, in order of time."""
-    return _events_by_resource(incident, "operation-result").get(resource, [])
+    return _events_by_resource(data, "operation-result").get(resource, [])
 
 
-def events_about(incident: Incident, resources: Iterable[str], *kinds: str) -> list[Event]:
+def events_about(data: ClusterData, resources: Iterable[str], *kinds: str) -> list[Event]:
     """Return the events of `kinds` about `resources`, names without an instance number, in order of time."""
-    return _events_about(incident, frozenset(resources), kinds)
+    return _events_about(data, frozenset(resources), kinds)
 
 
-@per_incident
-def _events_about(incident: Incident, resources: frozenset[str], kinds: tuple[str, ...]) -> list[Event]:
-    events = [
-        event for name in resources for kind in kinds for event in _events_by_resource(incident, kind).get(name, ())
-    ]
+@per_cluster
+def _events_about(data: ClusterData, resources: frozenset[str], kinds: tuple[str, ...]) -> list[Event]:
+    events = [event for name in resources for kind in kinds for event in _events_by_resource(data, kind).get(name, ())]
     return sorted(events, key=lambda event: (time_or_end(event), file_order(event.file), event.line))
 
 
-@per_incident
-def _events_by_resource(incident: Incident, kind: str) -> dict[str | None, list[Event]]:
-    return grouped(events_of(incident, kind), lambda event: event.resource and base_name(event.resource))
+@per_cluster
+def _events_by_resource(data: ClusterData, kind: str) -> dict[str | None, list[Event]]:
+    return grouped(events_of(data, kind), lambda event: event.resource and base_name(event.resource))
 
 
-@per_incident
-def failed_by_resource(incident: Incident) -> dict[str, list[FailedOperation]]:
+@per_cluster
+def failed_by_resource(data: ClusterData) -> dict[str, list[FailedOperation]]:
     """Return the failed operations of each resource, by its name without an instance number."""
-    return grouped(incident.failed_operations, lambda failed: base_name(failed.resource))
+    return grouped(data.failed_operations, lambda failed: base_name(failed.resource))
 
 
 def first_event_about(
-    incident: Incident,
+    data: ClusterData,
     resources: Iterable[str],
     kinds: tuple[str, ...],
     since_us: int | None,
@@ -121,19 +119,19 @@ def first_event_about(
 
     With `node_or_value`, only events with this node or value count.
     """
-    for events in _events_by_log_rank(incident, frozenset(resources), kinds, node_or_value):
+    for events in _events_by_log_rank(data, frozenset(resources), kinds, node_or_value):
         first = 0 if since_us is None else bisect_left(events, since_us - SECOND, key=time_or_end)
         if first < len(events):
             return events[first]
     return None
 
 
-@per_incident
+@per_cluster
 def _events_by_log_rank(
-    incident: Incident, resources: frozenset[str], kinds: tuple[str, ...], node_or_value: str | None
+    data: ClusterData, resources: frozenset[str], kinds: tuple[str, ...], node_or_value: str | None
 ) -> list[list[Event]]:
     events = (
-        event for event in _events_about(incident, resources, kinds) if node_or_value in (None, event.node, event.value)
+        event for event in _events_about(data, resources, kinds) if node_or_value in (None, event.node, event.value)
     )
     by_rank = grouped(events, lambda event: file_rank(event.file))
     return [by_rank[rank] for rank in sorted(by_rank)]
@@ -169,21 +167,21 @@ def timed_between(events: list[AnyEvent], begin_us: int, end_us: int) -> list[Ti
     return cast("list[TimedEvent]", between(events, begin_us, min(end_us, END_OF_TIME - 1)))
 
 
-def logged_by(incident: Incident, node: str | None, begin_us: int, end_us: int, *kinds: str) -> list[TimedEvent]:
+def logged_by(data: ClusterData, node: str | None, begin_us: int, end_us: int, *kinds: str) -> list[TimedEvent]:
     """Return the events of `kinds` that a node itself logged from `begin_us` to `end_us`."""
-    return [event for event in timed_between(events_of(incident, *kinds), begin_us, end_us) if event.writer == node]
+    return [event for event in timed_between(events_of(data, *kinds), begin_us, end_us) if event.writer == node]
 
 
-def logged_during(incident: Incident, node: str | None, span: tuple[int, int] | None, *kinds: str) -> list[Event]:
+def logged_during(data: ClusterData, node: str | None, span: tuple[int, int] | None, *kinds: str) -> list[Event]:
     """Return the events of `kinds` that a node logged in the span of a fact, an episode or a trouble."""
     if not span:
         return []
-    return [event for event in between(events_of(incident, *kinds), *span) if event.writer == node]
+    return [event for event in between(events_of(data, *kinds), *span) if event.writer == node]
 
 
-def logged_about(incident: Incident, node: str | None, begin_us: int, end_us: int, *kinds: str) -> list[TimedEvent]:
+def logged_about(data: ClusterData, node: str | None, begin_us: int, end_us: int, *kinds: str) -> list[TimedEvent]:
     """Return the events of `kinds` that any node logged about a node from `begin_us` to `end_us`."""
-    return [event for event in timed_between(events_of(incident, *kinds), begin_us, end_us) if event.node == node]
+    return [event for event in timed_between(events_of(data, *kinds), begin_us, end_us) if event.node == node]
 
 
 def any_between(times: list[int], first: int, last: int) -> bool:
@@ -192,10 +190,10 @@ def any_between(times: list[int], first: int, last: int) -> bool:
     return index < len(times) and times[index] <= last
 
 
-def quotes(incident: Incident, sources: Iterable[Source | Event | None]) -> tuple[Evidence, ...]:
+def quotes(data: ClusterData, sources: Iterable[Source | Event | None]) -> tuple[Evidence, ...]:
     """Return the lines at `sources` as evidence, without duplicates and unreadable lines."""
     distinct_sources = dict.fromkeys(Source(source.file, source.line) for source in sources if source is not None)
-    return tuple(evidence for evidence in map(incident.quotes.evidence, distinct_sources) if evidence.text)
+    return tuple(evidence for evidence in map(data.quotes.evidence, distinct_sources) if evidence.text)
 
 
 @lru_cache(maxsize=1024)

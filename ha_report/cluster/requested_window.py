@@ -6,7 +6,7 @@ A time without a date means today, or the last day of the logs if they do not in
 from datetime import datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, Window
+from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.times import TimeWord, instant, is_time_of_day, local_zone, microseconds, parse_time
 from ha_report.translation import Phrase
 
@@ -60,10 +60,10 @@ def _on_day_of(last: datetime, text: str | None) -> datetime | None:
     return parse_time(text, end_of_day, last.tzinfo or timezone.utc)
 
 
-def empty_window_caveats(incident: Incident, window: Window) -> list[str]:
+def empty_window_caveats(data: ClusterData, window: Window) -> list[str]:
     """Return a warning that names the period of the logs, if the window contains no event."""
-    first_us, last_us = incident.window_us
-    has_events = any(event.time_us is not None for event in incident.event_rows) or incident.failed_operations
+    first_us, last_us = data.window_us
+    has_events = any(event.time_us is not None for event in data.event_rows) or data.failed_operations
     if has_events or window == Window() or first_us is None or last_us is None:
         return []
     times = {"begin": window.begin_us, "end": window.end_us, "first": first_us, "last": last_us}

@@ -20,7 +20,7 @@ from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_atomically
 from ha_report.incidents.choice import chosen_disruption
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_incident, source_base_name
+from ha_report.reading import read_cluster_data, source_base_name
 from ha_report.reporting import report_on
 from reports import write_report as reports
 from reports.report_folder import check_destination
@@ -105,19 +105,19 @@ def write_report(
     pseudonyms = _pseudonyms_for(dest, force=force) if anonymize else None
     with (
         progress_bar(quiet=quiet, prints_steps=True) as progress,
-        read_incident(
+        read_cluster_data(
             sources, zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
-        ) as (incident, problems),
+        ) as (data, problems),
     ):
-        chosen = None if choice is None else chosen_disruption(incident, choice, zone)
-        contents = report_on(incident, Mask(incident, secrets=redact, pseudonyms=pseudonyms), chosen=chosen, logs=logs)
+        chosen = None if choice is None else chosen_disruption(data, choice, zone)
+        contents = report_on(data, Mask(data, secrets=redact, pseudonyms=pseudonyms), chosen=chosen, logs=logs)
         progress.writing()
         page = reports.write_report(contents, dest, force=force, language=language)
     if not quiet:
         from reports.terminal.brief_view import state_and_headline  # noqa: PLC0415 - not with --quiet
 
         click.echo("\n".join(state_and_headline(contents.report, options.terminal(language))))
-        failures, nodes = len(incident.failed_operations), len(incident.nodes)
+        failures, nodes = len(data.failed_operations), len(data.nodes)
         click.echo(f"Wrote {page}: {count_text(failures, 'failed operation')}, {count_text(nodes, 'node')}.")
     if pseudonyms:
         problems += _write_map(pseudonyms, _pseudonym_map_path(dest), quiet=quiet)

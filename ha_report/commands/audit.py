@@ -11,14 +11,14 @@ from collectors.archives.limits import UnpackLimits
 from ha_report.audit.accepted_deviations import read_deviations
 from ha_report.audit.audit import audit_of, names_of_checks
 from ha_report.audit.fence_trial_plan import power_queries
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.errors import CHECK_FAILED, DestinationExists, NotANode
 from ha_report.files.destination import refuse_links, temporary_folder, write_page
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.results.audit import Audit, FenceTrial, FenceTrialResult
 from ha_report.results.check_result import CheckLevel
 from ha_report.translation import Phrase
@@ -96,10 +96,10 @@ def audit(
     deviations = read_deviations(accept, names_of_checks()) if accept else []
     with (
         _sources_or_fresh_bundle(sources, access) as (paths, missing),
-        read_incident(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (incident, unread),
+        read_cluster_data(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (data, unread),
     ):
-        trials = _query_fence_devices(incident, user, ssh_config, sudo=sudo) if try_fencing else []
-        result = Mask(incident, secrets=redact)(audit_of(incident, deviations, trials))
+        trials = _query_fence_devices(data, user, ssh_config, sudo=sudo) if try_fencing else []
+        result = Mask(data, secrets=redact)(audit_of(data, deviations, trials))
     if page:
         _write_audit_page(page, result, language)
     if form == "json":
@@ -141,7 +141,7 @@ def _sources_or_fresh_bundle(sources: Sequence[str], access: list[str]) -> Itera
 
 
 def _query_fence_devices(
-    incident: Incident, user: str | None, ssh_config: str | None, *, sudo: bool
+    data: ClusterData, user: str | None, ssh_config: str | None, *, sudo: bool
 ) -> list[FenceTrial]:
     """Query the fence devices one at a time, since many allow only one login."""
     from collectors import fence_trial  # noqa: PLC0415 - only an audit on a node needs the collector
@@ -154,7 +154,7 @@ def _query_fence_devices(
         fence_trial.OFF: FenceTrialResult.OFF,
         None: FenceTrialResult.NOT_ASKED,
     }
-    for device, agent, target, node, plug, parameters, timeout_s in power_queries(incident):
+    for device, agent, target, node, plug, parameters, timeout_s in power_queries(data):
         remote_node = None if node == this_node() else node
         status, output = fence_trial.ask(
             access, remote_node, device, agent, target, plug=plug, parameters=parameters, timeout_s=timeout_s

@@ -13,7 +13,7 @@ from ha_report.commands.options import terminal
 from ha_report.errors import PARTIAL, NothingToRead, UserError
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import NoTemporaryDirectory
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.reporting import report_on
 from reports.content.report_data import Report
 from reports.terminal.brief_view import state_and_headline
@@ -71,9 +71,9 @@ def _finish_archive(packer: BackgroundPacker, dest: Path) -> None:
 def _write_report(options: CollectOptions, folder: Path, dest: Path, manifest: Manifest) -> None:
     """Print the verdict, then write the report into the bundle in `folder`."""
     try:
-        with read_incident([str(folder)], options.zone, lambda _: None) as (incident, _):
-            incident.sources = [str(dest)]
-            contents = report_on(incident, logs=options.logs)
+        with read_cluster_data([str(folder)], options.zone, lambda _: None) as (data, _):
+            data.sources = [str(dest)]
+            contents = report_on(data, logs=options.logs)
             if not options.quiet:
                 _print_verdict(contents.report, manifest, options.language)
             write_files(contents, folder, options.language)
@@ -86,7 +86,7 @@ def _write_report(options: CollectOptions, folder: Path, dest: Path, manifest: M
         # The collected files matter more than the report, which `ha-report analyze` can make elsewhere.
         raise _PartialResult(f"{dest} has no report: it could not be written: {error.strerror or error}.") from error
     if not options.quiet:
-        failures = len(incident.failed_operations)
+        failures = len(data.failed_operations)
         noun = "operation" if failures == 1 else "operations"
         click.echo(f"Wrote {dest / 'index.html'}: {failures} failed {noun}.")
 

@@ -17,9 +17,9 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_page
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from reports.difference import outputs
-from reports.difference.compare import IncidentDiff, compare
+from reports.difference.compare import ClusterDiff, compare
 
 DUPLICATE_MARKER = "<!-- This page was written under two names. -->\n"
 
@@ -64,12 +64,12 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     exit_with_problems(problems)
 
 
-def _compare_sources(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> tuple[IncidentDiff, list[str]]:
+def _compare_sources(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> tuple[ClusterDiff, list[str]]:
     """Return what differs, and what could not be read."""
     with (
         progress_bar() as progress,
-        read_incident([before], zone, progress.opening, on_read=progress.reading) as (first, first_problems),
-        read_incident([after], zone, progress.opening, on_read=progress.reading) as (second, second_problems),
+        read_cluster_data([before], zone, progress.opening, on_read=progress.reading) as (first, first_problems),
+        read_cluster_data([after], zone, progress.opening, on_read=progress.reading) as (second, second_problems),
     ):
         sides = (first, findings_of(first)), (second, findings_of(second))
         # The proofs of the findings can name a secret that a title repeats.
@@ -79,7 +79,7 @@ def _compare_sources(before: str, after: str, zone: tzinfo | None, *, redact: bo
         return difference, [*first_problems, *second_problems]
 
 
-def _format_difference(difference: IncidentDiff, form: str) -> str:
+def _format_difference(difference: ClusterDiff, form: str) -> str:
     if form == "markdown":
         return outputs.markdown(difference)
     if form == "json":

@@ -8,7 +8,7 @@ from itertools import chain
 import click
 
 from collectors.archives.limits import UnpackLimits
-from ha_report.cluster.cluster_data import ALL_TIMES, Incident, Window
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.cluster.time_tolerances import RECOVERY_SETTLED, TROUBLE_ONSET
@@ -22,7 +22,7 @@ from ha_report.incidents.choice import chosen_disruption, period_of
 from ha_report.logs.reader.merged_logs import thorough_log_reader
 from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.times import SECOND, TimeWord
 from reports.terminal.merged_messages import json_lines, text_lines, undated_json, undated_text
 from reports.text.control_characters import one_line
@@ -89,7 +89,7 @@ def lines(
     with ExitStack() as files:
         with progress_bar() as progress:
             # All of the logs is scanned: secrets, and what is usual, also stand outside the period.
-            reading = read_incident(
+            reading = read_cluster_data(
                 sources or (STDIN,),
                 zone,
                 progress.opening,
@@ -99,16 +99,16 @@ def lines(
                 cluster=cluster,
                 on_read=progress.reading,
             )
-            incident, problems = files.enter_context(reading)
-        reader, zone = thorough_log_reader(incident), zone or incident.zone
-        mask, terminal = Mask(incident, secrets=redact), options.terminal(language)
-        period, cited = _period_and_line(incident, choice, around, zone)
+            data, problems = files.enter_context(reading)
+        reader, zone = thorough_log_reader(data), zone or data.zone
+        mask, terminal = Mask(data, secrets=redact), options.terminal(language)
+        period, cited = _period_and_line(data, choice, around, zone)
         if cited and period == ALL_TIMES:
-            neighbours = neighbours_of(incident, cited, mask, pattern)
+            neighbours = neighbours_of(data, cited, mask, pattern)
             rows = undated_json(neighbours) if form == "json" else undated_text(neighbours, cited.line, terminal)
         elif reader.logs:
             wanted = LineChoice(
-                period=_with_ends(incident, _with_margins(period), asked._replace(zone=zone)),
+                period=_with_ends(data, _with_margins(period), asked._replace(zone=zone)),
                 moment_us=period.begin_us,
                 nodes=nodes,
                 resources=resources,
@@ -116,15 +116,15 @@ def lines(
                 only_unusual=unusual,
                 cited=cited,
             )
-            messages = chosen_messages(incident, wanted, mask)
+            messages = chosen_messages(data, wanted, mask)
             if form == "json":
                 rows = json_lines(messages, zone)
             else:
-                rows = text_lines(messages, landmarks_for(incident, wanted, mask), zone, terminal)
+                rows = text_lines(messages, landmarks_for(data, wanted, mask), zone, terminal)
         else:
             raise UserError("The files hold no log with times. `ha-report show` reads them as they are.")
         if (first := next(rows, None)) is None:
-            print_problems([_nothing_found(incident, zone)])
+            print_problems([_nothing_found(data, zone)])
         else:
             screen.stream_paged(chain([first], rows), pager=pager and form == "text")
         if ends := mask([f"{part.file}:{part.numbers[-1]} ({part.origin})" for part in reader.undated_parts()]):
@@ -134,13 +134,13 @@ def lines(
 
 
 def _period_and_line(
-    incident: Incident, choice: str | None, around: str | None, zone: tzinfo
+    data: ClusterData, choice: str | None, around: str | None, zone: tzinfo
 ) -> tuple[Window, Source | None]:
     """Return what --incident or --around selects.  A line without a time selects no period."""
     if choice is not None:
-        return period_of(incident, chosen_disruption(incident, choice, zone)), None
+        return period_of(data, chosen_disruption(data, choice, zone)), None
     if around is not None:
-        moment_us, cited = moment_of(incident, around, zone)
+        moment_us, cited = moment_of(data, around, zone)
         return Window(moment_us, moment_us), cited
     return ALL_TIMES, None
 
@@ -150,10 +150,10 @@ def _with_margins(period: Window) -> Window:
     return Window(begin_us and begin_us - TROUBLE_ONSET, end_us and end_us + RECOVERY_SETTLED)
 
 
-def _with_ends(incident: Incident, period: Window, asked: AskedWindow) -> Window:
+def _with_ends(data: ClusterData, period: Window, asked: AskedWindow) -> Window:
     """Replace the ends of a period by --from and --to, which includes its second.  A time of day is on the period's day."""
-    first_us, last_us = incident.window_us
-    begin_us, end_us = asked.for_logs((first_us, period.end_us or last_us), incident.zone)
+    first_us, last_us = data.window_us
+    begin_us, end_us = asked.for_logs((first_us, period.end_us or last_us), data.zone)
     period_end_us = end_us + SECOND - 1 if end_us else period.end_us
     period = Window(begin_us or period.begin_us, period_end_us)
     if period.is_reversed:
@@ -161,8 +161,8 @@ def _with_ends(incident: Incident, period: Window, asked: AskedWindow) -> Window
     return period
 
 
-def _nothing_found(incident: Incident, zone: tzinfo) -> str:
-    times = [TimeWord(time_us, dated=True, zone=zone) for time_us in incident.window_us if time_us]
+def _nothing_found(data: ClusterData, zone: tzinfo) -> str:
+    times = [TimeWord(time_us, dated=True, zone=zone) for time_us in data.window_us if time_us]
     if times:
         return f"no line matches; the logs cover {' to '.join(times)}"
     return "no line matches"

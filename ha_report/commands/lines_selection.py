@@ -6,7 +6,7 @@ from datetime import tzinfo
 from itertools import islice
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, Window
+from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.config.lookups import configured_resources, primitives_in
 from ha_report.cluster.model.core import Evidence, Source, base_name
 from ha_report.cluster.time_tolerances import AROUND_WINDOW
@@ -47,26 +47,26 @@ class LineChoice(NamedTuple):
     moment_us: int | None  # that --around names, or at which the incident began
 
 
-def time_in_logs(incident: Incident, text: str, zone: tzinfo) -> int:
+def time_in_logs(data: ClusterData, text: str, zone: tzinfo) -> int:
     """Return the time that `text` means; a time of day is in the last 24 hours of the logs.  Raises ValueError."""
     grace_us = AROUND_WINDOW if is_time_of_day(text) else 0
-    return microseconds(parse_time(text, instant(end_of_logs(incident) + grace_us), zone))
+    return microseconds(parse_time(text, instant(end_of_logs(data) + grace_us), zone))
 
 
-def moment_of(incident: Incident, text: str, zone: tzinfo) -> tuple[int | None, Source | None]:
+def moment_of(data: ClusterData, text: str, zone: tzinfo) -> tuple[int | None, Source | None]:
     """Return the time that --around names, and its line if it is given as FILE:LINE.  A line may have no time."""
     name, _, number = text.rpartition(":")
-    paths = [entry.path for entry in incident.inputs]
+    paths = [entry.path for entry in data.inputs]
     files = [name] if name in paths else [path for path in paths if path.endswith(f"/{name}")]
     if not (files and re.fullmatch(r"[0-9]{1,12}", number)):
         try:
-            return time_in_logs(incident, text, zone), None
+            return time_in_logs(data, text, zone), None
         except (ValueError, OverflowError, OSError) as problem:
-            logs = _listed(thorough_log_reader(incident).logs)
+            logs = _listed(thorough_log_reader(data).logs)
             raise UserError(f"--around: {text!r} is neither a time nor FILE:LINE. The logs are: {logs}.") from problem
     if len(files) > 1:
         raise UserError(f"--around: several files are called {name!r}. Give one of: {_listed(files)}.")
-    reader = thorough_log_reader(incident)
+    reader = thorough_log_reader(data)
     if files[0] not in reader.logs:
         return None, Source(files[0], int(number))
     numbers = reader.logs[files[0]].open().file.numbers(int(number), int(number))
@@ -78,11 +78,11 @@ def moment_of(incident: Incident, text: str, zone: tzinfo) -> tuple[int | None, 
     return time_us, source
 
 
-def neighbours_of(incident: Incident, place: Source, mask: Mask, pattern: re.Pattern[str] | None) -> list[Evidence]:
+def neighbours_of(data: ClusterData, place: Source, mask: Mask, pattern: re.Pattern[str] | None) -> list[Evidence]:
     """Return the masked lines around one that has no time; with a pattern, those of its whole file that match."""
-    entries = [entry for entry in incident.inputs if entry.path == place.file and entry.skipped is None]
+    entries = [entry for entry in data.inputs if entry.path == place.file and entry.skipped is None]
     names = {place.file: mask([place.file])[0]}
-    files = masked_files(incident, entries, mask, names, most_bytes=MAX_FILE_BYTES, with_traces=True)
+    files = masked_files(data, entries, mask, names, most_bytes=MAX_FILE_BYTES, with_traces=True)
     if not files:
         raise UserError(
             f"--around: line {place.line} of {place.file!r} has no time, and the file is over 1 MB, secret or not text. "
@@ -96,15 +96,15 @@ def neighbours_of(incident: Incident, place: Source, mask: Mask, pattern: re.Pat
     return [line for line in lines if abs(line.line - place.line) <= _NEIGHBOURS]
 
 
-def chosen_messages(incident: Incident, choice: LineChoice, mask: Mask) -> Iterator[ShownMessage]:
+def chosen_messages(data: ClusterData, choice: LineChoice, mask: Mask) -> Iterator[ShownMessage]:
     """Yield the messages in order of time.  The pattern sees only masked text."""
-    reader, usual, pattern = thorough_log_reader(incident), baseline_beside(incident, choice.moment_us), choice.pattern
+    reader, usual, pattern = thorough_log_reader(data), baseline_beside(data, choice.moment_us), choice.pattern
     words = []
     if pattern and re.fullmatch(_PLAIN_WORDS, pattern.pattern):
         words = pattern.pattern.lower().split("|")
-    messages = reader.messages(choice.period, [_node_named(incident, name) for name in choice.nodes], near_words=words)
+    messages = reader.messages(choice.period, [_node_named(data, name) for name in choice.nodes], near_words=words)
     if choice.resources:
-        messages = filter(_resource_filter(incident, choice.resources), messages)
+        messages = filter(_resource_filter(data, choice.resources), messages)
     marked = (ShownMessage(each, not usual.is_routine(each), _has_line(each, choice.cited)) for each in messages)
     wanted = (shown for shown in marked if shown.is_unusual or shown.is_cited or not choice.only_unusual)
     names = {name: short for name, short in zip(reader.logs, mask(list(reader.logs)), strict=True) if name != short}
@@ -113,17 +113,17 @@ def chosen_messages(incident: Incident, choice: LineChoice, mask: Mask) -> Itera
             batch, masked_messages(reader, [shown.message for shown in batch], mask), strict=True
         ):
             if pattern is None or any(pattern.search(line.text) for line in message.lines):
-                cited = _renamed(in_original_lines(message, incident.line_maps), names)
+                cited = _renamed(in_original_lines(message, data.line_maps), names)
                 yield ShownMessage(cited, shown.is_unusual, shown.is_cited)
 
 
-def landmarks_for(incident: Incident, choice: LineChoice, mask: Mask) -> list[Landmark]:
+def landmarks_for(data: ClusterData, choice: LineChoice, mask: Mask) -> list[Landmark]:
     """Return the steps of the story around an incident or a moment.  The result of a search has none."""
     if choice.moment_us is None or choice.pattern or choice.resources:
         return []
     landmarks = [
         Landmark(step.time_us, step.statement.text, is_trouble=step.severity == "error")
-        for step in fact_steps(incident)
+        for step in fact_steps(data)
         if step.time_us is not None and choice.period.holds(step.time_us)
     ]
     return mask(sorted(landmarks, key=lambda landmark: landmark.time_us))
@@ -142,24 +142,24 @@ def _has_line(message: LogMessage, source: Source | None) -> bool:
     return source is not None and (source in message.twins or any(line[:2] == source for line in message.lines))
 
 
-def _node_named(incident: Incident, name: str) -> str:
-    nodes = nodes_of(incident)
+def _node_named(data: ClusterData, name: str) -> str:
+    nodes = nodes_of(data)
     matching = [node for node in nodes if short_host(node) == short_host(name)]
     if not matching:
         raise UserError(f"There is no node {name!r} in the files. They have: {_listed(nodes)}.")
     return name if name in matching else matching[0]
 
 
-def _resource_filter(incident: Incident, names: Sequence[str]) -> Callable[[LogMessage], bool]:
+def _resource_filter(data: ClusterData, names: Sequence[str]) -> Callable[[LogMessage], bool]:
     """Return a test for the messages of resources, or of the members of groups and clones, and for those that name them."""
-    known = {base_name(event.resource) for event in incident.event_rows if event.resource}
-    known |= {base_name(state.id) for state in incident.resources}
-    known |= {resource.id for resource in configured_resources(incident)}
+    known = {base_name(event.resource) for event in data.event_rows if event.resource}
+    known |= {base_name(state.id) for state in data.resources}
+    known |= {resource.id for resource in configured_resources(data)}
     chosen = set(map(base_name, names))
     if unknown := chosen - known:
         raise UserError(f"There is no resource {min(unknown)!r} in the files. They have: {_listed(known)}.")
-    primitives = {primitive for name in chosen for primitive in primitives_in(incident, name)}
-    voices = [voice_of_resource(incident, name) for name in primitives]
+    primitives = {primitive for name in chosen for primitive in primitives_in(data, name)}
+    voices = [voice_of_resource(data, name) for name in primitives]
     chosen |= primitives
     # Also within the key of an operation or the name of an attribute: web_start_0, fail-count-web#start_0.
     named = re.compile(

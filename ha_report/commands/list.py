@@ -5,7 +5,7 @@ from datetime import tzinfo
 import click
 
 from collectors.archives.limits import UnpackLimits
-from ha_report.cluster.cluster_data import Incident, Window
+from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
@@ -15,7 +15,7 @@ from ha_report.incidents.their_findings import findings_by_number
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.results.finding import Topic
 from ha_report.translation import Phrase
 from reports.incident_list import list_output
@@ -58,12 +58,12 @@ def list(  # noqa: A001 - a command is found by its name
     window = options.window_of(begin, end, zone)
     with (
         progress_bar() as progress,
-        read_incident(
+        read_cluster_data(
             sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
-        ) as (incident, problems),
+        ) as (data, problems),
     ):
-        listing = _listing(incident, window.for_logs(incident.window_us, incident.zone))
-        listing = Mask(incident, secrets=redact)(in_original_lines(listing, incident.line_maps))
+        listing = _listing(data, window.for_logs(data.window_us, data.zone))
+        listing = Mask(data, secrets=redact)(in_original_lines(listing, data.line_maps))
     if form == "json":
         click.echo(list_output.as_json(listing))
     else:
@@ -72,23 +72,23 @@ def list(  # noqa: A001 - a command is found by its name
     exit_with_problems(problems)
 
 
-def _listing(incident: Incident, asked: Window) -> list_output.IncidentList:
-    findings = findings_of(incident)
+def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
+    findings = findings_of(data)
     notes = [
         Phrase("{label}: {text}", label=Phrase("Also found"), text=finding.title)
-        for finding in findings_by_number(incident, findings).get(None, ())
+        for finding in findings_by_number(data, findings).get(None, ())
         if finding.severity == "error" or finding.claim.topic is Topic.MISSING_DATA
     ]
-    period, services = covered_period(incident, asked), None
+    period, services = covered_period(data, asked), None
     try:
-        services = availability_of(incident, period) if period else None
+        services = availability_of(data, period) if period else None
     except ImportError:
         notes.append(Phrase("The totals of each service need pandas, which is not installed."))
     return list_output.IncidentList(
-        zone=incident.zone,
+        zone=data.zone,
         period=period,
-        incidents=incident_entries(incident, findings),
-        planned=planned_entries(incident),
+        incidents=incident_entries(data, findings),
+        planned=planned_entries(data),
         services=services,
-        notes=(*incident.caveats, *notes),
+        notes=(*data.caveats, *notes),
     )

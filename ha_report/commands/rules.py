@@ -215,11 +215,11 @@ def _format_step(line: str) -> str:
 
 def generic_steps(remedy: Iterable[Step]) -> Iterator[str]:
     """Yield remedy steps in generic form, with a <NAME> placeholder for each value in a command."""
-    incident = build([], Readings())
+    data = build([], Readings())
     for step in remedy:
         if isinstance(step, Advice):
             arguments = tuple(command_synopsis(_OPTIONAL_ARGUMENT.sub("", argument)) for argument in step.arguments)
-            for line in expand_steps(incident, [step._replace(arguments=arguments)], {}):
+            for line in expand_steps(data, [step._replace(arguments=arguments)], {}):
                 if is_command(line):
                     yield _PLACEHOLDER.sub(r"<\1>", line)
                 else:

@@ -12,7 +12,7 @@ import click
 
 from collectors.archives.limits import UnpackLimits
 from ha_report import __version__
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
@@ -23,7 +23,7 @@ from ha_report.incidents.choice import chosen_disruption
 from ha_report.incidents.model import Disruption
 from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from reports.exports import nagios_and_prometheus
 from reports.summary.build_summary import build_summary
 from reports.summary.summary_data import Summary
@@ -81,25 +81,25 @@ def show(
     window = options.window_of(begin, end, zone)
     with (
         progress_bar() as progress,
-        read_incident(
+        read_cluster_data(
             sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
-        ) as (incident, problems),
+        ) as (data, problems),
     ):
-        chosen = None if choice is None else chosen_disruption(incident, choice, zone)
-        diagnosis, mask = diagnosis_of(incident, chosen), Mask(incident, secrets=redact)
+        chosen = None if choice is None else chosen_disruption(data, choice, zone)
+        diagnosis, mask = diagnosis_of(data, chosen), Mask(data, secrets=redact)
         if trace:
-            text = _trace_text(incident, diagnosis, mask)
+            text = _trace_text(data, diagnosis, mask)
         elif brief or form != "text":
             summary = mask(
                 build_summary(
-                    incident, diagnosis.findings, version=__version__, chosen=chosen, quotes=brief or form == "json"
+                    data, diagnosis.findings, version=__version__, chosen=chosen, quotes=brief or form == "json"
                 )
             )
             text = _short_report(summary, form, language)
         elif everything:
-            text = _full_report(incident, diagnosis, chosen, mask, language)
+            text = _full_report(data, diagnosis, chosen, mask, language)
         else:
-            text = _default_report(incident, diagnosis, chosen, mask, language, _arguments(sources, cluster))
+            text = _default_report(data, diagnosis, chosen, mask, language, _arguments(sources, cluster))
     screen.print_paged(text, pager=pager and not brief and form == "text")
     if form == "nagios":
         exit_with_problems(problems, nagios_and_prometheus.status_of(summary.state).value)
@@ -144,7 +144,7 @@ def _arguments(sources: Sequence[str], cluster: str | None) -> list[str]:
 
 
 def _default_report(
-    incident: Incident,
+    data: ClusterData,
     diagnosis: Diagnosis,
     chosen: Disruption | None,
     mask: Mask,
@@ -154,23 +154,23 @@ def _default_report(
     from reports.content.build_report import build_without_timeline  # noqa: PLC0415
     from reports.terminal import default_view  # noqa: PLC0415
 
-    report = mask(build_without_timeline(incident, diagnosis.findings, version=__version__, chosen=chosen))
+    report = mask(build_without_timeline(data, diagnosis.findings, version=__version__, chosen=chosen))
     return "\n".join(default_view.lines(report, options.terminal(language), arguments))
 
 
-def _full_report(incident: Incident, diagnosis: Diagnosis, chosen: Disruption | None, mask: Mask, language: str) -> str:
+def _full_report(data: ClusterData, diagnosis: Diagnosis, chosen: Disruption | None, mask: Mask, language: str) -> str:
     from reports.content.build_report import build_for_terminal  # noqa: PLC0415
     from reports.terminal import full_view  # noqa: PLC0415
 
-    report = mask(build_for_terminal(incident, diagnosis.findings, version=__version__, chosen=chosen))
+    report = mask(build_for_terminal(data, diagnosis.findings, version=__version__, chosen=chosen))
     settings = {"encoding": sys.stdout.encoding or "ascii", "language": language}
     lines = full_view.lines(report, colour=screen.wants_colour(), width=screen.width(), **settings)
     return "\n".join(lines)
 
 
-def _trace_text(incident: Incident, diagnosis: Diagnosis, mask: Mask) -> str:
+def _trace_text(data: ClusterData, diagnosis: Diagnosis, mask: Mask) -> str:
     from ha_report.diagnosis.trace import trace_of  # noqa: PLC0415
 
     encoding = sys.stdout.encoding or "ascii"
-    lines = [visible(line.replace("\n", " ")) for line in trace_of(incident, diagnosis, mask(diagnosis.claims))]
+    lines = [visible(line.replace("\n", " ")) for line in trace_of(data, diagnosis, mask(diagnosis.claims))]
     return "\n".join(lines or ["No rule made a claim."]).encode(encoding, "replace").decode(encoding)

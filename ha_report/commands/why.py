@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 import click
 
 from collectors.archives.limits import UnpackLimits
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
@@ -27,7 +27,7 @@ from ha_report.placement.intended_stops import present_state
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import PlacementAnswer
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.times import instant
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -85,19 +85,21 @@ def why(
         options.parse_time_option("--at", at, zone)
     with (
         progress_bar() as progress,
-        read_incident([source], zone, progress.opening, limits=limits, cluster=cluster, on_read=progress.reading) as (
-            incident,
+        read_cluster_data(
+            [source], zone, progress.opening, limits=limits, cluster=cluster, on_read=progress.reading
+        ) as (
+            data,
             problems,
         ),
     ):
-        mask = Mask(incident, secrets=redact)
-        text = why_answer(incident, mask, options.terminal(language), resource, node, at, zone, moves=moves, form=form)
+        mask = Mask(data, secrets=redact)
+        text = why_answer(data, mask, options.terminal(language), resource, node, at, zone, moves=moves, form=form)
     screen.print_paged(text, pager=pager and form == "text")
     exit_with_problems(problems)
 
 
 def why_answer(
-    incident: Incident,
+    data: ClusterData,
     mask: Mask,
     terminal: Terminal,
     resource: str | None,
@@ -109,20 +111,20 @@ def why_answer(
     form: str = "text",
 ) -> str:
     """Return what the command prints."""
-    state = None if moves else _evaluated_cib_at(incident, at, zone)
+    state = None if moves else _evaluated_cib_at(data, at, zone)
     question = _Question(
-        incident, mask, formatter=WhyText(incident, mask, terminal), state=state, node=node, at=at, moves=moves
+        data, mask, formatter=WhyText(data, mask, terminal), state=state, node=node, at=at, moves=moves
     )
     if resource:
         names = [resource]
     else:
         past_state = state if at else None
-        names = _down_resources(incident, past_state)
+        names = _down_resources(data, past_state)
     if form == "json" and (moves or state or not resource):
-        data = [question.data(name, is_named=bool(resource)) for name in names]
+        as_json = [question.as_json(name, is_named=bool(resource)) for name in names]
         if resource:
-            return as_json(data[0])
-        return as_json({"resources": data})
+            return as_json(as_json[0])
+        return as_json({"resources": as_json})
     text = "\n\n".join(question.text(name, is_named=bool(resource)) for name in names)
     return text or question.formatter.sentence(Phrase("These files show no resource that is down."))
 
@@ -130,7 +132,7 @@ def why_answer(
 class _Question(NamedTuple):
     """What is asked about each resource."""
 
-    incident: Incident
+    data: ClusterData
     mask: Mask
     formatter: WhyText
     state: EvaluatedCib | None  # None: no file has a CIB with a status
@@ -141,15 +143,13 @@ class _Question(NamedTuple):
     def text(self, resource: str, *, is_named: bool) -> str:
         """Return the answer for a terminal; raise UserError if nothing is known about a resource that the user named."""
         if self.moves:
-            moves = self.formatter.moves(resource, self.mask(moves_of(self.incident, resource)))
+            moves = self.formatter.moves(resource, self.mask(moves_of(self.data, resource)))
             if is_named:
                 return moves
             return f"{self.formatter.sentence(self.mask(resource))}\n{moves}"
         if self.state is not None and (is_named or self._is_configured(resource)):
             return self.formatter.answers(self.state, self._answers(self.state, resource), self.node)
-        findings = [
-            finding for finding in findings_of(self.incident) if resource in affected_resources(self.incident, finding)
-        ]
+        findings = [finding for finding in findings_of(self.data) if resource in affected_resources(self.data, finding)]
         if findings:
             return self.formatter.findings(resource, self.mask(findings))
         unknown = Phrase("These files do not show why {resource} is where it is.", resource=resource)
@@ -157,13 +157,13 @@ class _Question(NamedTuple):
             raise UserError(f"{unknown}\n{_NEEDS_CIB}")
         return self.formatter.sentence(self.mask(unknown))
 
-    def data(self, resource: str, *, is_named: bool) -> dict[str, Any]:
+    def as_json(self, resource: str, *, is_named: bool) -> dict[str, Any]:
         """Return the answer as JSON data; without a CIB its list of nodes is empty."""
         if self.moves:
-            return moves_as_data(self.incident, self.mask, resource, self.mask(moves_of(self.incident, resource)))
+            return moves_as_data(self.data, self.mask, resource, self.mask(moves_of(self.data, resource)))
         if self.state is None or not (is_named or self._is_configured(resource)):
             return {"resource": self.mask(resource), "file": None, "time": None, "nodes": []}
-        return answers_as_data(self.incident, self.mask, self.state, self._answers(self.state, resource))
+        return answers_as_data(self.data, self.mask, self.state, self._answers(self.state, resource))
 
     def _is_configured(self, resource: str) -> bool:
         return self.state is not None and bool(Explainer(self.state.placement).answers(resource))
@@ -171,14 +171,14 @@ class _Question(NamedTuple):
     def _answers(self, state: EvaluatedCib, resource: str) -> list[PlacementAnswer]:
         answers = _answers(state, resource, self.node)
         if self.at is None:
-            return self.mask(with_failure_causes(self.incident, up_to_date_answers(self.incident, answers), None))
-        return self.mask(with_failure_causes(self.incident, answers, state.time_us))
+            return self.mask(with_failure_causes(self.data, up_to_date_answers(self.data, answers), None))
+        return self.mask(with_failure_causes(self.data, answers, state.time_us))
 
 
-def _down_resources(incident: Incident, earlier: EvaluatedCib | None) -> list[str]:
+def _down_resources(data: ClusterData, earlier: EvaluatedCib | None) -> list[str]:
     """Return the resources that are down when the files end, or that run nowhere at an earlier moment."""
     if earlier is None:
-        state = present_state(incident)
+        state = present_state(data)
         return list(dict.fromkeys((*(outage.name for outage in state.outages), *state.fence_devices_down)))
     return [
         name
@@ -187,22 +187,22 @@ def _down_resources(incident: Incident, earlier: EvaluatedCib | None) -> list[st
     ]
 
 
-def _evaluated_cib_at(incident: Incident, at: str | None, zone: tzinfo | None) -> EvaluatedCib | None:
+def _evaluated_cib_at(data: ClusterData, at: str | None, zone: tzinfo | None) -> EvaluatedCib | None:
     """Return the evaluation of the moment that the user asks for; None if no file has any state."""
-    inputs = scheduler_inputs(incident)
+    inputs = scheduler_inputs(data)
     if at is None:
-        return latest_evaluation(incident)
+        return latest_evaluation(data)
     if not inputs:
         raise UserError(
             "--at needs scheduler inputs, and these files contain none.\n"
             "Give a bundle with its pengine or scheduler folder (pe-input-*.bz2), or leave out --at."
         )
-    last_us = last_of(inputs[-1][0], incident.window_us[1])
-    state = state_at(incident, options.parse_time_option("--at", at, zone, instant(last_us)))
+    last_us = last_of(inputs[-1][0], data.window_us[1])
+    state = state_at(data, options.parse_time_option("--at", at, zone, instant(last_us)))
     if state is None:
         first = f"{instant(inputs[0][0]):%Y-%m-%d %H:%M:%S} UTC"
         raise UserError(f"No scheduler input is that old.\nThe first one is from {first}; give a later time with --at.")
-    return evaluate_cib(incident, state)
+    return evaluate_cib(data, state)
 
 
 def _answers(state: EvaluatedCib, resource: str, node: str | None) -> list[PlacementAnswer]:

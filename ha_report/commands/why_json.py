@@ -4,7 +4,7 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.reason_chain.remedies import remedies
 from ha_report.masking.mask import Mask
@@ -17,7 +17,7 @@ from reports.text.control_characters import encodable
 
 
 def answers_as_data(
-    incident: Incident, mask: Mask, state: EvaluatedCib, answers: Sequence[PlacementAnswer]
+    data: ClusterData, mask: Mask, state: EvaluatedCib, answers: Sequence[PlacementAnswer]
 ) -> dict[str, Any]:
     """Return the JSON data for `answers`, which are already masked; `mask` is applied to file names and remedies."""
     file = mask(state.file)
@@ -31,14 +31,14 @@ def answers_as_data(
                 "verdict": answer.verdict.value,
                 "role": answer.role,
                 "stays": answer.stays,
-                "reasons": [_reason_entry(incident, mask, file, reason) for reason in answer.reasons],
+                "reasons": [_reason_entry(data, mask, file, reason) for reason in answer.reasons],
             }
             for answer in answers
         ],
     }
 
 
-def moves_as_data(incident: Incident, mask: Mask, name: str, moves: Sequence[Move]) -> dict[str, Any]:
+def moves_as_data(data: ClusterData, mask: Mask, name: str, moves: Sequence[Move]) -> dict[str, Any]:
     """Return the moves of a resource."""
     return {
         "resource": name,
@@ -49,22 +49,22 @@ def moves_as_data(incident: Incident, mask: Mask, name: str, moves: Sequence[Mov
                 "to": move.after,
                 "file": move.source.file,
                 "line": move.source.line,
-                "reasons": [_reason_entry(incident, mask, move.source.file, reason) for reason in move.reasons],
+                "reasons": [_reason_entry(data, mask, move.source.file, reason) for reason in move.reasons],
             }
             for move in moves
         ],
     }
 
 
-def _reason_entry(incident: Incident, mask: Mask, file: str, reason: Reason) -> dict[str, Any]:
+def _reason_entry(data: ClusterData, mask: Mask, file: str, reason: Reason) -> dict[str, Any]:
     return {
         "kind": reason.kind,
         "text": f"{reason.text}.",
         "file": (reason.file or file) if reason.line else None,
         "line": reason.line,
         "constraint": reason.element,
-        "because": [_reason_entry(incident, mask, file, cause) for cause in reason.because],
-        "remedy": [_step_entry(step) for step in mask(remedies(incident, reason))],
+        "because": [_reason_entry(data, mask, file, cause) for cause in reason.because],
+        "remedy": [_step_entry(step) for step in mask(remedies(data, reason))],
     }
 
 

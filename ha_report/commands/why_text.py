@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.reason_chain.remedies import remedies
 from ha_report.history.last_state import cluster_nodes
@@ -37,10 +37,10 @@ _COLOURS = {
 class WhyText:
     """Formats the answers of `why` for one incident."""
 
-    def __init__(self, incident: Incident, mask: Mask, terminal: Terminal) -> None:
+    def __init__(self, data: ClusterData, mask: Mask, terminal: Terminal) -> None:
         """The methods expect masked arguments; `mask` is applied to what they look up in `incident`."""
-        self._incident, self._mask, self._terminal, self._say = incident, mask, terminal, terminal.say
-        self._nodes = mask(tuple(cluster_nodes(incident)))
+        self._data, self._mask, self._terminal, self._say = data, mask, terminal, terminal.say
+        self._nodes = mask(tuple(cluster_nodes(data)))
         self._printed_remedies: set[tuple[str, ...]] = set()  # remedies that were printed already
 
     def sentence(self, text: str) -> str:
@@ -131,7 +131,7 @@ class WhyText:
             yield self._terminal.paint(later + one_line(", ".join(references)), "soft")
 
     def _remedy_lines(self, reason: Reason, indent: str) -> Iterator[str]:
-        steps = self._mask(remedies(self._incident, reason))
+        steps = self._mask(remedies(self._data, reason))
         if steps in self._printed_remedies:
             return
         self._printed_remedies.add(steps)

@@ -71,15 +71,15 @@ def _only_cluster(readings: Readings) -> DetectedCluster:
 def _severity_of(readings: Readings, window: Window) -> _Severity:
     from ha_report.diagnosis.engine import findings_of  # noqa: PLC0415 - reading one cluster needs no rule
 
-    incident = build([], readings, window)
-    state, findings = present_state(incident), findings_of(incident)
+    data = build([], readings, window)
+    state, findings = present_state(data), findings_of(data)
     errors = [finding for finding in findings if finding.severity == "error"]
     times = (int(finding.time.timestamp() * 1e6) for finding in errors or findings if finding.time)
     return _Severity(
         bool(state.outages),
         state.has_trouble,
         bool(errors),
-        bool(incident.failed_operations),
+        bool(data.failed_operations),
         max(times, default=0),
     )
 

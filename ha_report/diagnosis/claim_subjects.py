@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.nodes.departures import quotes_node_loss
 from ha_report.cluster.nodes.fencing import fencings
@@ -19,46 +19,46 @@ from ha_report.history.waiting_resources import waiting_for
 from ha_report.results.finding import Finding, Topic
 
 
-def affected_resources(incident: Incident, finding: Finding) -> frozenset[str]:
+def affected_resources(data: ClusterData, finding: Finding) -> frozenset[str]:
     """Return a claim's resources, the resources lost with its node, and their dependents."""
     names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name}
     if finding.claim.topic in (Topic.LOST_NODE, Topic.FENCING) and finding.node is not None:
-        names |= _resources_lost_with(incident, finding.node)
-    return frozenset(names | {waiting.dependent for name in names for waiting in waiting_for(incident, name)})
+        names |= _resources_lost_with(data, finding.node)
+    return frozenset(names | {waiting.dependent for name in names for waiting in waiting_for(data, name)})
 
 
-def _resources_lost_with(incident: Incident, node: str) -> set[str]:
+def _resources_lost_with(data: ClusterData, node: str) -> set[str]:
     return {
         name
-        for name, periods_by_node in history_of(incident).periods.items()
+        for name, periods_by_node in history_of(data).periods.items()
         if any(period.cause == PeriodCause.LOST_NODE for period in periods_by_node.get(node, ())[-1:])
     }
 
 
-def affected_nodes(incident: Incident, finding: Finding) -> frozenset[str]:
+def affected_nodes(data: ClusterData, finding: Finding) -> frozenset[str]:
     """Return the nodes of a claim; a split and a lost quorum concern all nodes."""
     if finding.claim.topic == Topic.SPLIT or finding.claim.includes_quorum:
-        return frozenset(cluster_nodes(incident))
+        return frozenset(cluster_nodes(data))
     return frozenset(filter(None, (finding.node, *finding.claim.nodes)))
 
 
-def involves_node_loss(incident: Incident, finding: Finding) -> bool:
+def involves_node_loss(data: ClusterData, finding: Finding) -> bool:
     """Say whether a claim is about the loss of a node, or a fencing followed from the facts that it explains."""
-    if quotes_node_loss(incident, finding):
+    if quotes_node_loss(data, finding):
         return True
-    if not fencings(incident):
+    if not fencings(data):
         return False
-    causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts]
-    return any(fact.kind is FactKind.FENCED for fact in with_effects(incident, causes))
+    causes = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
+    return any(fact.kind is FactKind.FENCED for fact in with_effects(data, causes))
 
 
-def failures_of_each(incident: Incident, findings: Iterable[Finding]) -> list[frozenset[int]]:
+def failures_of_each(data: ClusterData, findings: Iterable[Finding]) -> list[frozenset[int]]:
     """Return the indexes of the failures that each finding explains.
 
     An error explains a failure if it quotes one of its lines.
     """
     by_line: dict[Source, list[int]] = defaultdict(list)
-    for number, failure in enumerate(failures(incident)):
+    for number, failure in enumerate(failures(data)):
         for source in failure.sources:
             by_line[source].append(number)
     explained = []
@@ -72,13 +72,13 @@ def failures_of_each(incident: Incident, findings: Iterable[Finding]) -> list[fr
     return explained
 
 
-def explained_failures(incident: Incident, findings: Sequence[Finding]) -> set[Failure]:
+def explained_failures(data: ClusterData, findings: Sequence[Finding]) -> set[Failure]:
     """Return the failures that one of `findings` explains."""
-    all_failures = failures(incident)
-    return {all_failures[number] for numbers in failures_of_each(incident, findings) for number in numbers}
+    all_failures = failures(data)
+    return {all_failures[number] for numbers in failures_of_each(data, findings) for number in numbers}
 
 
-def has_only_notices(incident: Incident, findings: Iterable[Finding]) -> bool:
+def has_only_notices(data: ClusterData, findings: Iterable[Finding]) -> bool:
     """Say whether the findings are only notices. Without a status output, configuration risks count as notices too."""
-    ignored = None if incident.snapshots else Topic.RISK
+    ignored = None if data.snapshots else Topic.RISK
     return all(finding.severity == "notice" or finding.claim.topic == ignored for finding in findings)

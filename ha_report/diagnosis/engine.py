@@ -12,7 +12,7 @@ from importlib import import_module
 from typing import NamedTuple
 
 import ha_report.diagnosis.rules
-from ha_report.cluster.cluster_data import ALL_TIMES, Incident, Window
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.graph import Edge
@@ -53,15 +53,15 @@ def rules() -> tuple[Rule, ...]:
     return _RULES
 
 
-def findings_of(incident: Incident, chosen: Disruption | None = None) -> list[Finding]:
+def findings_of(data: ClusterData, chosen: Disruption | None = None) -> list[Finding]:
     """Return the findings of all rules, the most important first."""
-    return diagnosis_of(incident, chosen).findings
+    return diagnosis_of(data, chosen).findings
 
 
-def diagnosis_of(incident: Incident, chosen: Disruption | None = None) -> Diagnosis:
+def diagnosis_of(data: ClusterData, chosen: Disruption | None = None) -> Diagnosis:
     """Return the findings with all claims, edges and ranks.  A `chosen` incident gets findings of its own."""
-    whole = incident.whole or incident
-    incident = _focused(whole, chosen)
+    whole = data.whole or data
+    data = _focused(whole, chosen)
     rules_by_id = {rule.id: rule for rule in rules()}
     claims: list[Finding] = []
     edges: list[Edge] = []
@@ -69,8 +69,8 @@ def diagnosis_of(incident: Incident, chosen: Disruption | None = None) -> Diagno
 
     def add(drafts: Iterable[Finding]) -> None:
         for draft in list(drafts):
-            finding = without_needless_repair(incident, with_recovery_time(incident, draft))
-            finding = with_outages(incident, adjust_if_over(incident, finding))
+            finding = without_needless_repair(data, with_recovery_time(data, draft))
+            finding = with_outages(data, adjust_if_over(data, finding))
             kept[len(claims)] = finding
             claims.append(finding)
 
@@ -79,44 +79,44 @@ def diagnosis_of(incident: Incident, chosen: Disruption | None = None) -> Diagno
             del kept[edge.target]
             edges.append(edge)
 
-    add(finding for rule in rules() if not (rule.after_others or rule.last_resort) for finding in rule(incident))
-    add(finding for rule in rules() if rule.last_resort for finding in rule(incident, claims))
-    drop(graph.rival_edges(incident, kept, rules_by_id))
+    add(finding for rule in rules() if not (rule.after_others or rule.last_resort) for finding in rule(data))
+    add(finding for rule in rules() if rule.last_resort for finding in rule(data, claims))
+    drop(graph.rival_edges(data, kept, rules_by_id))
     drop(graph.rival_obstacle_edges(kept))
     drop(graph.covered_message_edges(kept))
-    drop(graph.preceding_monitor_edges(incident, kept))
+    drop(graph.preceding_monitor_edges(data, kept))
     other_claims = {number: finding for number, finding in kept.items() if not _is_bug_notice(finding)}
-    if has_outage(incident) and all(finding.claim.topic is Topic.MISSING_DATA for finding in other_claims.values()):
+    if has_outage(data) and all(finding.claim.topic is Topic.MISSING_DATA for finding in other_claims.values()):
         kept = other_claims
     for rule in rules():
         if rule.after_others:
-            add(rule(incident, list(kept.values())))
+            add(rule(data, list(kept.values())))
     kept = _in_window(whole, kept)
-    for merged, others in list(recurrences(incident, kept, rules_by_id)):
+    for merged, others in list(recurrences(data, kept, rules_by_id)):
         kept[others[0].source] = merged
         drop(others)
     # This late, because only errors compete to explain a failure.
-    kept = {number: as_notice_if_harmless(incident, finding) for number, finding in kept.items()}
-    causes = list(graph.cause_edges(incident, kept))
+    kept = {number: as_notice_if_harmless(data, finding) for number, finding in kept.items()}
+    causes = list(graph.cause_edges(data, kept))
     kept |= graph.with_outages_of_effects(kept, causes)
     edges += causes
     claims = [kept.get(number, finding) for number, finding in enumerate(claims)]
     kept |= {target: graph.inherit_depth(claims[source], claims[target]) for source, _, target in causes}
-    ranks = ranks_of(incident, kept, rules_by_id)
-    findings = finish_findings(incident, claims, edges, list(ranks), rules_by_id)
-    findings = with_repeats(incident, dict(zip(ranks, findings, strict=True)), claims, edges)
-    return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
+    ranks = ranks_of(data, kept, rules_by_id)
+    findings = finish_findings(data, claims, edges, list(ranks), rules_by_id)
+    findings = with_repeats(data, dict(zip(ranks, findings, strict=True)), claims, edges)
+    return Diagnosis([with_restoring_steps(data, finding) for finding in findings], claims, edges, ranks)
 
 
-def _focused(whole: Incident, chosen: Disruption | None) -> Incident:
+def _focused(whole: ClusterData, chosen: Disruption | None) -> ClusterData:
     """Mark the chosen period, so that it is investigated even amid many equal failures."""
     return replace(whole, asked=Window(*chosen.span)) if chosen and chosen.begin.time_us else whole
 
 
-def _in_window(incident: Incident, claims: dict[int, Finding]) -> dict[int, Finding]:
-    if incident.asked == ALL_TIMES:
+def _in_window(data: ClusterData, claims: dict[int, Finding]) -> dict[int, Finding]:
+    if data.asked == ALL_TIMES:
         return claims
-    return {number: finding for number, finding in claims.items() if is_asked_for(incident, finding)}
+    return {number: finding for number, finding in claims.items() if is_asked_for(data, finding)}
 
 
 def _is_bug_notice(finding: Finding) -> bool:

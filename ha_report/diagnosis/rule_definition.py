@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice import watch
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
 from ha_report.results.finding import Basis, Claim, Depth, Finding, Topic
@@ -27,9 +27,9 @@ class Rule(NamedTuple):
     follows_fencing: bool = False  # is about the aftermath of a fencing, so a linked cause explains only that fencing
     after_others: bool = False  # looks at what no other rule explains
 
-    def __call__(self, incident: Incident, findings: Sequence[Finding] = ()) -> Iterator[Finding]:
+    def __call__(self, data: ClusterData, findings: Sequence[Finding] = ()) -> Iterator[Finding]:
         """Yield the findings of the rule; `findings` are those of the other rules."""
-        found = self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident)
+        found = self.find(data, findings) if self.after_others or self.last_resort else self.find(data)
         for finding in found:
             claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
             claim = claim._replace(basis=basis_of(claim, finding.confidence))
@@ -37,7 +37,7 @@ class Rule(NamedTuple):
             is_repair = finding.remedy and self.depth is not Depth.ADVICE and not self.after_others
             verify = finding.verify
             if is_repair and not verify:
-                verify = (watch(incident),)
+                verify = (watch(data),)
             yield finding._replace(rule=self.id, claim=claim, verify=verify)
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from enum import Enum
 from itertools import pairwise
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.diagnosis.claim_subjects import affected_resources
 from ha_report.diagnosis.claims.ranking import SEVERITIES, Rank
@@ -16,7 +16,7 @@ from ha_report.results.finding import Finding
 from ha_report.times import utc
 
 
-def trace_of(incident: Incident, diagnosis: Diagnosis, claims: Sequence[Finding]) -> Iterator[str]:
+def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding]) -> Iterator[str]:
     """Yield the lines of the trace, in the order of the findings. `claims` are masked copies of `diagnosis.claims`."""
     edges: dict[int, list[str]] = defaultdict(list)
     for source, relation, target in diagnosis.edges:
@@ -25,7 +25,7 @@ def trace_of(incident: Incident, diagnosis: Diagnosis, claims: Sequence[Finding]
     explanations = dict(_rank_explanations(diagnosis.ranks))
     for number in (*explanations, *(number for number in range(len(claims)) if number not in explanations)):
         finding = with_shown_confidence(claims[number])
-        names = sorted(affected_resources(incident, finding))
+        names = sorted(affected_resources(data, finding))
         symptom = f" ({finding.symptom})" if finding.symptom else ""
         yield f"#{number + 1} {finding.rule}{symptom}: {finding.title}"
         yield f"  claim: {finding.severity}, {finding.confidence}, {finding.claim.topic.value}, {_format_enum(finding.claim.depth)}"

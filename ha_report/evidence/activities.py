@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import CHANGED, COMMAND, FILE, PACKAGE, Change
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configured_resources
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.unit_setup import unit_name
@@ -51,12 +51,12 @@ class Activity:
     is_job: bool = False  # systemd logs its end, so a missing end means that it was still running
 
 
-@per_incident
-def activities_before(incident: Incident, node: str, end_us: int, since_us: int = 0) -> list[Activity]:
+@per_cluster
+def activities_before(data: ClusterData, node: str, end_us: int, since_us: int = 0) -> list[Activity]:
     """Return what was done on a node up to a time, in order.  What began before `since_us` may be missing."""
-    edits = (change for change in changes_on_node(incident, node) if change.time_us <= end_us)
-    activities = [*map(_activity_of_change, edits), *_logged_activities(incident, node, end_us, since_us)]
-    scripts = gathered_sections(incident, node, "culprits.txt")
+    edits = (change for change in changes_on_node(data, node) if change.time_us <= end_us)
+    activities = [*map(_activity_of_change, edits), *_logged_activities(data, node, end_us, since_us)]
+    scripts = gathered_sections(data, node, "culprits.txt")
     for activity in activities:
         activity.texts += [
             (Phrase("its script mentions {words}", words=line.text), Source(line.file, line.line))
@@ -65,10 +65,10 @@ def activities_before(incident: Incident, node: str, end_us: int, since_us: int 
     return sorted(activities, key=lambda activity: activity.begin_us)
 
 
-@per_incident
-def changes_on_node(incident: Incident, node: str) -> list[Change]:
+@per_cluster
+def changes_on_node(data: ClusterData, node: str) -> list[Change]:
     """Return the commands, edits and package changes on a node, without the requests to the cluster."""
-    changes = (change for change in changes_of(incident) if change.node == node)
+    changes = (change for change in changes_of(data) if change.node == node)
     return [
         change
         for change in changes
@@ -120,11 +120,11 @@ def _activity_of_change(change: Change) -> Activity:
     return Activity(name, clause, change.time_us, [(text, source) for source in change.sources[:1]], change=change)
 
 
-def _logged_activities(incident: Incident, node: str, end_us: int, since_us: int) -> Iterator[Activity]:
+def _logged_activities(data: ClusterData, node: str, end_us: int, since_us: int) -> Iterator[Activity]:
     """Yield the units, cron jobs and tools in the system log, each with the lines that it wrote."""
-    managed_units = {unit_name(resource.agent) for resource in configured_resources(incident)}
+    managed_units = {unit_name(resource.agent) for resource in configured_resources(data)}
     latest_by_name: dict[str, Activity] = {}  # by the name under which it logs
-    for time_us, line in lines_up_to(incident, node, end_us, since_us, _message_in):
+    for time_us, line in lines_up_to(data, node, end_us, since_us, _message_in):
         if (match := _message_in(line.text)) is None:
             continue
         program, words = match["program"], match["words"]
@@ -135,7 +135,7 @@ def _logged_activities(incident: Incident, node: str, end_us: int, since_us: int
             if (
                 activity.name not in managed_units
                 and not _ROUTINE_PROGRAM.match(activity.name)
-                and incident.fields_of(line.text).node in (None, node)
+                and data.fields_of(line.text).node in (None, node)
             ):
                 latest_by_name[program_stem(activity.name)] = activity
                 yield activity

@@ -7,7 +7,7 @@ import posixpath
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import PathStatus
@@ -45,7 +45,7 @@ _KINDS_OF_ANY_TROUBLE = ("route", "interface", "sysctl", "security", "system")  
 
 @dataclass(frozen=True)
 class _Comparison:
-    incident: Incident
+    data: ClusterData
     node: str
     peer: str | None
     used: UsedThings
@@ -56,12 +56,12 @@ class _Comparison:
 
     def path_clues(self, path: str) -> list[Clue]:
         """Return how a path differs from the other node's, or else that it has changed."""
-        own = _status(self.incident, self.node, path)
-        if own is None and (text := config_files(self.incident, self.node).get(path)):
+        own = _status(self.data, self.node, path)
+        if own is None and (text := config_files(self.data, self.node).get(path)):
             own = PathStatus(path, exists=True, source=text.source, kind="file")
         if own is None or not self._is_as_it_was(own):
             return []
-        other = _status(self.incident, self.peer, path) if self.peer else None
+        other = _status(self.data, self.peer, path) if self.peer else None
         sentence = self._status_sentence(own, other) if other else None
         if other and sentence:
             return [self._clue(own, sentence, own.source, other.source)]
@@ -93,33 +93,31 @@ class _Comparison:
             return [self._clue(own, Phrase("{path} holds binary data", path=own.path), own.source)]
         when = Phrase("at {time}", time=self._time_word(changed_us))
         sentence = Phrase("{change} {when}", change=_change_sentence(own), when=when)
-        return [
-            Clue(sentence, (self.incident.quotes.evidence(own.source),), instant(changed_us), is_minor=is_as_installed)
-        ]
+        return [Clue(sentence, (self.data.quotes.evidence(own.source),), instant(changed_us), is_minor=is_as_installed)]
 
     def _time_word(self, time_us: int) -> TimeWord:
-        days = {instant(each).astimezone(self.incident.zone).date() for each in (time_us, self.until_us)}
+        days = {instant(each).astimezone(self.data.zone).date() for each in (time_us, self.until_us)}
         return TimeWord(time_us, dated=len(days) > 1)
 
     def mount_clues(self) -> Iterator[Clue]:
         """Yield the file systems of its paths that are full, or restricted only on this node."""
-        folders, quote = self.used.with_folders, self.incident.quotes.evidence
-        for mount in system_of(self.incident, self.node).mounts:
+        folders, quote = self.used.with_folders, self.data.quotes.evidence
+        for mount in system_of(self.data, self.node).mounts:
             if mount.directory not in folders:
                 continue
-            other = mount_of(self.incident, self.peer, mount.directory) if self.peer else None
+            other = mount_of(self.data, self.peer, mount.directory) if self.peer else None
             if other and (options := _RESTRICTIONS.intersection(mount.options).difference(other.options)):
                 sentence = Phrase(
                     "{path} is mounted with {options}, but not on {peer}",
                     path=mount.directory, options=",".join(sorted(options)), peer=self.peer,
                 )  # fmt: skip
                 yield Clue(sentence, (quote(mount.source), quote(other.source)))
-            if (full := full_file_system(self.incident, self.node, mount.directory)) and full.mount == mount.directory:
+            if (full := full_file_system(self.data, self.node, mount.directory)) and full.mount == mount.directory:
                 yield Clue(Phrase("The file system {path} is full", path=mount.directory), (quote(full.source),))
 
     def setting_clues(self) -> Iterator[Clue]:
         """Yield the accounts, host names, packages and settings that differ; they have no time of change."""
-        for kind, name, values, _ in differences_of(self.incident):
+        for kind, name, values, _ in differences_of(self.data):
             by_node = {value.node: value for value in values}
             if kind in ("path", "content") or self.node not in by_node or self.peer not in by_node:
                 continue
@@ -132,7 +130,7 @@ class _Comparison:
                     "{name} ({kind}): {value}; on {peer}: {other}",
                     name=name, kind=KINDS[kind], value=own.text, peer=self.peer, other=other.text,
                 )  # fmt: skip
-                proof = tuple(map(self.incident.quotes.evidence, filter(None, (own.source, other.source))))
+                proof = tuple(map(self.data.quotes.evidence, filter(None, (own.source, other.source))))
                 yield Clue(sentence, proof, is_minor=not is_used)
 
     def _is_as_it_was(self, own: PathStatus) -> bool:
@@ -157,7 +155,7 @@ class _Comparison:
     def _status_sentence(self, own: PathStatus, other: PathStatus) -> Phrase | None:
         path, peer = own.path, self.peer
         if own.exists != other.exists:
-            parent = _status(self.incident, self.node, posixpath.dirname(path))
+            parent = _status(self.data, self.node, posixpath.dirname(path))
             is_made_by_service = is_volatile(path) or (not has_fixed_content(path) and other.kind != "directory")
             is_made_by_service |= own.kind == "directory"
             if (parent and not parent.exists) or (is_made_by_service and path not in self.used.said):
@@ -201,12 +199,12 @@ class _Comparison:
     def _differing_lines(self, path: str) -> list[LineDifference]:
         if self.peer is None:
             return []
-        return _differing_lines_by_path(self.incident, self.node, self.peer).get(path, [])
+        return _differing_lines_by_path(self.data, self.node, self.peer).get(path, [])
 
     def _has_other_content(self, own: PathStatus, other: PathStatus) -> bool:
         if self.peer is None or own.kind != "file" or None in (own.size, other.size) or is_log_path(own.path):
             return False
-        if has_same_settings(self.incident, own.path, self.node, self.peer) or is_volatile(own.path):
+        if has_same_settings(self.data, own.path, self.node, self.peer) or is_volatile(own.path):
             return False
         has_other_checksum = None not in (own.checksum, other.checksum) and own.checksum != other.checksum
         return (has_other_checksum or own.size != other.size) and (
@@ -227,7 +225,7 @@ class _Comparison:
 
     def _clue(self, own: PathStatus, sentence: str, *sources: Source) -> Clue:
         changed_us = self._changed_us(own)
-        proof = tuple(map(self.incident.quotes.evidence, sources))
+        proof = tuple(map(self.data.quotes.evidence, sources))
         if changed_us is None:
             return Clue(sentence, proof)
         sentence = Phrase("{text} (changed at {time})", text=sentence, time=self._time_word(changed_us))
@@ -235,18 +233,18 @@ class _Comparison:
 
 
 def differences_for(
-    incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings, done: Iterable[Clue]
+    data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, done: Iterable[Clue]
 ) -> tuple[Clue, ...]:
     """Return the differences, first those of what the service names in its messages, then the recent ones."""
     if trouble.node is None:
         return ()
     last_run = trouble.failure.operations[-1].time if trouble.failure else None
     comparison = _Comparison(
-        incident=incident,
+        data=data,
         node=trouble.node,
-        peer=_peer_of(incident, trouble),
+        peer=_peer_of(data, trouble),
         used=used,
-        since_us=since_last_start(incident, trouble, period),
+        since_us=since_last_start(data, trouble, period),
         until_us=microseconds(last_run) if last_run else period.end_us,
         lasts=bool(trouble.lasts),
         done={Source(line.file, line.line) for clue in done for line in clue.proof},
@@ -259,29 +257,29 @@ def differences_for(
     return ranked(clues, int)
 
 
-def _peer_of(incident: Incident, trouble: Trouble) -> str | None:
+def _peer_of(data: ClusterData, trouble: Trouble) -> str | None:
     """Return the node to compare with: best one where the resource has run and never failed."""
     resource = trouble.resource
     others = [
         node
-        for node in nodes_of(incident)
-        if node != trouble.node and (statuses_of(incident, node) or config_files(incident, node))
+        for node in nodes_of(data)
+        if node != trouble.node and (statuses_of(data, node) or config_files(data, node))
     ]
     if resource:
         others.sort(
             key=lambda node: (
-                bool(failures_at(incident, resource, node)),
-                not last_good_run(incident, resource, node, None),
+                bool(failures_at(data, resource, node)),
+                not last_good_run(data, resource, node, None),
             )
         )
     return next(iter(others), None)
 
 
-def _status(incident: Incident, node: str, path: str) -> PathStatus | None:
+def _status(data: ClusterData, node: str, path: str) -> PathStatus | None:
     """Return the status of a path, from the list of paths or else from the tests of what services need."""
-    if status := status_of(incident, node, path):
+    if status := status_of(data, node, path):
         return status
-    tests = need_tests_on(incident, node)
+    tests = need_tests_on(data, node)
     source, owned, letters = tests.source(path), tests.ownership(path), tests.access(path)
     if source is None or tests.is_provided(path):
         return None
@@ -316,6 +314,6 @@ def _change_sentence(own: PathStatus) -> Phrase:
     return Phrase("{subject} was modified", subject=own.path)
 
 
-@per_incident
-def _differing_lines_by_path(incident: Incident, node: str, peer: str) -> dict[str, list[LineDifference]]:
-    return grouped(differing_lines(incident, node, peer), lambda line: line.path)
+@per_cluster
+def _differing_lines_by_path(data: ClusterData, node: str, peer: str) -> dict[str, list[LineDifference]]:
+    return grouped(differing_lines(data, node, peer), lambda line: line.path)

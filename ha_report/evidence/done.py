@@ -6,7 +6,7 @@ from operator import attrgetter
 
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import FILE, NODE_KINDS, Change
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configured_resources
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
@@ -41,25 +41,25 @@ def is_activity(message: LogMessage) -> bool:
 
 
 def done_before(
-    incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]
+    data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]
 ) -> tuple[Clue, ...]:
     """Return what was done on the node or to the cluster.  What names the service counts since its last good start."""
-    changes = list(_changes(incident, trouble, period, used))
+    changes = list(_changes(data, trouble, period, used))
     cited = {line for clue in changes for line in clue.proof}
-    jobs = [clue for clue in _jobs(incident, period, used, messages) if cited.isdisjoint(clue.proof)]
+    jobs = [clue for clue in _jobs(data, period, used, messages) if cited.isdisjoint(clue.proof)]
     last_of_each = {clue.text: clue for clue in sorted((*changes, *jobs), key=attrgetter("time"))}
     clues = sorted(last_of_each.values(), key=attrgetter("time"))
     # The very last thing that was done, then what names the service, the latest first.
     return ranked(clues, lambda index: (index < len(clues) - 1, not used.is_named_in(clues[index].text), -index))
 
 
-def since_last_start(incident: Incident, trouble: Trouble, period: TimeRange) -> int:
+def since_last_start(data: ClusterData, trouble: Trouble, period: TimeRange) -> int:
     """Return from when on a change may be new to a service: its last good start, on this node or else on any."""
     if trouble.resource:
         for node in (trouble.node, None):
-            if started_us := last_good_start(incident, trouble.resource, node, period.end_us):
+            if started_us := last_good_start(data, trouble.resource, node, period.end_us):
                 return started_us
-        runs = run_intervals_of(incident, trouble.resource)
+        runs = run_intervals_of(data, trouble.resource)
         starts = (run.begin_us for run in runs if run.first.is_exact and _has_lasted(run, period.end_us))
         if started_us := max(starts, default=None):
             return started_us
@@ -70,30 +70,30 @@ def _has_lasted(run: RunInterval, until_us: int) -> bool:
     return min(run.end_us or until_us, until_us) - run.begin_us > START_MESSAGES_END
 
 
-def _changes(incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings) -> Iterator[Clue]:
-    changes = changes_of(incident)
-    first = bisect_left(changes, since_last_start(incident, trouble, period), key=attrgetter("time_us"))
+def _changes(data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings) -> Iterator[Clue]:
+    changes = changes_of(data)
+    first = bisect_left(changes, since_last_start(data, trouble, period), key=attrgetter("time_us"))
     end = bisect_right(changes, period.end_us, key=attrgetter("time_us"))
     for change in changes[max(first, end - _MAX_CHANGES) : end]:
         if not _can_concern(change, trouble):
             continue
         words = " ".join(filter(None, (change.subject, change.command, *change.resources)))
         is_about_it = used.is_named_in(words)
-        if not is_about_it and trouble.resource and _is_of_other_failure(incident, words, period):
+        if not is_about_it and trouble.resource and _is_of_other_failure(data, words, period):
             continue
         is_on_node = change.kind in NODE_KINDS
         look_back_us = RECENT_COMMAND if is_on_node else 0
         if is_about_it or change.time_us >= period.begin_us - look_back_us:
             is_telling = is_about_it or (is_on_node and change.time_us >= period.begin_us)
-            proof = tuple(map(incident.quotes.evidence, change.sources[:2]))
+            proof = tuple(map(data.quotes.evidence, change.sources[:2]))
             yield Clue(change.what, proof, instant(change.time_us), is_minor=not is_telling)
 
 
-def _is_of_other_failure(incident: Incident, words: str, period: TimeRange) -> bool:
+def _is_of_other_failure(data: ClusterData, words: str, period: TimeRange) -> bool:
     """Say whether a change names a resource that failed at about the same time, under whose finding it stands."""
-    failed = failures_between(incident, period.begin_us - TROUBLE_ONSET, period.end_us + TROUBLE_ONSET)
-    voices = (voice_of_resource(incident, name) for name in {failure.resource for failure in failed})
-    return any(used_things(incident, voice).is_named_in(words) for voice in voices)
+    failed = failures_between(data, period.begin_us - TROUBLE_ONSET, period.end_us + TROUBLE_ONSET)
+    voices = (voice_of_resource(data, name) for name in {failure.resource for failure in failed})
+    return any(used_things(data, voice).is_named_in(words) for voice in voices)
 
 
 def _can_concern(change: Change, trouble: Trouble) -> bool:
@@ -104,15 +104,15 @@ def _can_concern(change: Change, trouble: Trouble) -> bool:
     return not is_request_to_run and (not change.resources or trouble.resource in change.resources)
 
 
-def _jobs(incident: Incident, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]) -> Iterator[Clue]:
-    managed = {unit_name(resource.agent) for resource in configured_resources(incident)}
+def _jobs(data: ClusterData, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]) -> Iterator[Clue]:
+    managed = {unit_name(resource.agent) for resource in configured_resources(data)}
     for message in messages:
         sentence = _sentence_of(message)
         if sentence is None or (message.program == "systemd" and managed.intersection(UNIT.findall(message.text))):
             continue
         is_about_it = used.is_named_in(message.text)
         if is_about_it or message.time_us >= period.begin_us or message.text.startswith("Stopping "):
-            is_minor = not is_about_it and baseline(incident).has_seen(message)
+            is_minor = not is_about_it and baseline(data).has_seen(message)
             line = message.lines[0]._replace(text=message.lines[0].text[:MAX_QUOTE_LENGTH])
             yield Clue(sentence, (line,), instant(message.time_us), is_minor=is_minor)
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import chain
 
-from ha_report.cluster.cluster_data import Incident, Window, per_incident
+from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.model.core import InputFile, Source, base_name
 from ha_report.cluster.operations.folded_failures import failures_between, failures_of_resource
 from ha_report.cluster.time_tolerances import LINK_DETECTION_TIME
@@ -29,41 +29,41 @@ from ha_report.troubles.model import TimeRange, Trouble
 _UNIT_ENDS = lazy_compile(r"Stopping |\S+: \w+ process exited")
 
 
-def with_evidence(incident: Incident, findings: Sequence[Finding], most: int | None = None) -> list[Finding]:
+def with_evidence(data: ClusterData, findings: Sequence[Finding], most: int | None = None) -> list[Finding]:
     """Add the evidence to each finding on a failed operation or a lost node, or to the `most` that an output shows.
 
     Like failures are one finding, so their evidence is gathered once.
     """
     completed = list(findings)
     for index, finding in enumerate(findings[:most]):
-        if finding.observed is None and (trouble := _trouble_of(incident, finding)):
-            completed[index] = finding._replace(observed=evidence_of(incident, trouble))
+        if finding.observed is None and (trouble := _trouble_of(data, finding)):
+            completed[index] = finding._replace(observed=evidence_of(data, trouble))
     return completed
 
 
-@per_incident
-def evidence_of(incident: Incident, trouble: Trouble) -> TroubleEvidence | None:
+@per_cluster
+def evidence_of(data: ClusterData, trouble: Trouble) -> TroubleEvidence | None:
     """Return the evidence on a trouble; None if it has no time."""
     if trouble.period is None or trouble.time_us is None:
         return None
-    passage = list(said_in(incident, trouble))
+    passage = list(said_in(data, trouble))
     quoted = {line for message in passage for line in message.lines}
-    passage += [message for message in undated_log_ends(incident, trouble) if quoted.isdisjoint(message.lines)]
+    passage += [message for message in undated_log_ends(data, trouble) if quoted.isdisjoint(message.lines)]
     said = passage_clues(passage)
-    begin_us, _ = since_known_well(incident, trouble, trouble.period)
+    begin_us, _ = since_known_well(data, trouble, trouble.period)
     period = TimeRange(begin_us, _end_of_service(trouble, passage) or trouble.time_us)
-    before, shapes = messages_before(incident, trouble, period), {message.shape for message in passage}
+    before, shapes = messages_before(data, trouble, period), {message.shape for message in passage}
     texts = (*trouble.reasons, *(clue.text for clue in said))
-    used = used_things(incident, voice_of(incident, trouble), texts, before)
+    used = used_things(data, voice_of(data, trouble), texts, before)
     others = (message for message in before if not is_activity(message) and message.shape not in shapes)
-    done = done_before(incident, trouble, period, used, before)
+    done = done_before(data, trouble, period, used, before)
     return TroubleEvidence(
         time=instant(trouble.time_us),
-        has_logs=any(_covers(entry, trouble.time_us) for entry in incident.inputs),
+        has_logs=any(_covers(entry, trouble.time_us) for entry in data.inputs),
         said=said,
-        unusual=unusual_clues(unusual_among(incident, trouble, period, used, others)),
+        unusual=unusual_clues(unusual_among(data, trouble, period, used, others)),
         done=done,
-        differs=differences_for(incident, trouble, period, used, done),
+        differs=differences_for(data, trouble, period, used, done),
     )
 
 
@@ -85,31 +85,29 @@ def _covers(entry: InputFile, time_us: int) -> bool:
     )
 
 
-def _trouble_of(incident: Incident, finding: Finding) -> Trouble | None:
+def _trouble_of(data: ClusterData, finding: Finding) -> Trouble | None:
     """Return the failure or the loss of a node that a finding is about."""
     if finding.time is None or finding.claim.is_about_future or finding.claim.topic is Topic.HELD_BACK:
         return None
     time_us, cited = microseconds(finding.time), {Source(line.file, line.line) for line in finding.evidence}
     if finding.resource:
         resource = base_name(finding.resource)
-        at_time = (failure for failure in failures_between(incident, time_us, time_us) if failure.resource == resource)
-        quoted = (
-            failure for failure in failures_of_resource(incident, resource) if not cited.isdisjoint(failure.sources)
-        )
+        at_time = (failure for failure in failures_between(data, time_us, time_us) if failure.resource == resource)
+        quoted = (failure for failure in failures_of_resource(data, resource) if not cited.isdisjoint(failure.sources))
         for failure in chain(at_time, quoted):
             if finding.node in (failure.node, None):
-                return trouble_of_failure(incident, failure)
-    return _loss_of_node(incident, finding)
+                return trouble_of_failure(data, failure)
+    return _loss_of_node(data, finding)
 
 
-def _loss_of_node(incident: Incident, finding: Finding) -> Trouble | None:
+def _loss_of_node(data: ClusterData, finding: Finding) -> Trouble | None:
     facts = {*finding.claim.facts, *finding.claim.stated}
-    for episode in episodes(incident).values():
+    for episode in episodes(data).values():
         if episode.fact.id in facts and finding.node in (episode.node, None):
-            return trouble_of_episode(incident, episode)
-    for end in boot_ends(incident).values():
+            return trouble_of_episode(data, episode)
+    for end in boot_ends(data).values():
         if end.boot.node == finding.node and (
-            fact_of_boot(incident, end.boot).id in facts or finding.time == instant(end.time_us)
+            fact_of_boot(data, end.boot).id in facts or finding.time == instant(end.time_us)
         ):
             return replace(trouble_of_boot(end), period=TimeRange(end.time_us - LINK_DETECTION_TIME, end.time_us))
     return None

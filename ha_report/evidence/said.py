@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from itertools import chain, islice
 from pathlib import PurePosixPath
 
-from ha_report.cluster.cluster_data import Incident, Window, per_incident
+from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.event_lookups import between, failed_by_resource, results_of
 from ha_report.cluster.model.core import Evidence, OcfRc, Source, base_name
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
@@ -33,13 +33,13 @@ _UNIT_BOOKKEEPING = lazy_compile(
 )
 
 
-@per_incident
-def said_in(incident: Incident, trouble: Trouble) -> tuple[LogMessage, ...]:
+@per_cluster
+def said_in(data: ClusterData, trouble: Trouble) -> tuple[LogMessage, ...]:
     """Return the passage in its own order, with the first message of each shape."""
     if trouble.period is None or not (trouble.resource or trouble.speakers):
         return ()
-    voice, period = voice_of(incident, trouble), since_known_well(incident, trouble, trouble.period)
-    logged = _own_messages(incident, voice, trouble.node, period)
+    voice, period = voice_of(data, trouble), since_known_well(data, trouble, trouble.period)
+    logged = _own_messages(data, voice, trouble.node, period)
     if trouble.operation == "monitor":
         logged = _before_recovery(trouble, logged)
     elif trouble.operation == "start":
@@ -47,17 +47,17 @@ def said_in(incident: Incident, trouble: Trouble) -> tuple[LogMessage, ...]:
     if any(message.origin == voice.unit for message in logged if message.origin):  # its status tells which are its own
         logged = [message for message in logged if not voice.shares_tag(message)]
     logged = [message for message in logged if not _is_bookkeeping(message)]
-    usual = usual_shapes(incident, trouble, period) if logged else set()
+    usual = usual_shapes(data, trouble, period) if logged else set()
     new = [message for message in logged if message.shape not in usual]
-    new += _agent_output(incident, trouble, period, new)
+    new += _agent_output(data, trouble, period, new)
     return tuple(first_of_each_shape(sorted(new, key=lambda message: message.time_us)))
 
 
-def since_known_well(incident: Incident, trouble: Trouble, period: TimeRange) -> TimeRange:
+def since_known_well(data: ClusterData, trouble: Trouble, period: TimeRange) -> TimeRange:
     """Extend the period of a first monitor back to the start.  Other operations can hold it up for longer than its interval."""
     if trouble.operation != "monitor" or not trouble.resource:
         return period
-    results = between(results_of(incident, trouble.resource), period.begin_us - TROUBLE_ONSET, period.end_us)
+    results = between(results_of(data, trouble.resource), period.begin_us - TROUBLE_ONSET, period.end_us)
     good = [event for event in results if event.node == trouble.node and event.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED)]
     if good and good[-1].operation == "start" and (started_us := good[-1].time_us):
         return period._replace(begin_us=min(period.begin_us, started_us - SECOND))
@@ -77,37 +77,37 @@ def first_of_each_shape(messages: Iterable[LogMessage]) -> list[LogMessage]:
     return list(firsts.values())
 
 
-def _own_messages(incident: Incident, voice: Voice, node: str | None, period: TimeRange) -> list[LogMessage]:
+def _own_messages(data: ClusterData, voice: Voice, node: str | None, period: TimeRange) -> list[LogMessage]:
     window = Window(
         period.begin_us - period.begin_us % SECOND, end_of_moment(period.end_us)
     )  # for logs in whole seconds
-    files = _logs_for(incident, node)
-    latest = log_reader(incident).messages(
+    files = _logs_for(data, node)
+    latest = log_reader(data).messages(
         window, files=files, wanted=voice.may_have_written, backwards=True, most_lines=MAX_LINES_READ
     )
     own = [
         message
         for message in islice(latest, _MAX_MESSAGES)
-        if _is_of_node(incident, message, node) and voice.wrote(message)
+        if _is_of_node(data, message, node) and voice.wrote(message)
     ]
     return own[::-1]
 
 
-@per_incident
-def _logs_for(incident: Incident, node: str | None) -> set[str]:
-    has_shared_storage = bool(cluster_mounts(incident))
+@per_cluster
+def _logs_for(data: ClusterData, node: str | None) -> set[str]:
+    has_shared_storage = bool(cluster_mounts(data))
     return {
         name
-        for name, log in log_reader(incident).logs.items()
+        for name, log in log_reader(data).logs.items()
         if node is None or log.covers(Window(), [node]) or (has_shared_storage and name.endswith(SERVICE_LOGS_FILE))
     }
 
 
-def _is_of_node(incident: Incident, message: LogMessage, node: str | None) -> bool:
+def _is_of_node(data: ClusterData, message: LogMessage, node: str | None) -> bool:
     """Say whether a node may have written a message.  A log on shared storage is gathered where that is mounted by then."""
     if node is None or message.node in (node, None):
         return True
-    return message.origin is not None and is_below(message.origin, *cluster_mounts(incident))
+    return message.origin is not None and is_below(message.origin, *cluster_mounts(data))
 
 
 def _is_bookkeeping(message: LogMessage) -> bool:
@@ -132,40 +132,40 @@ def _before_recovery(trouble: Trouble, messages: list[LogMessage]) -> list[LogMe
     return [message for message in messages if message.source.line <= ends.get(*message.source)]
 
 
-@per_incident
-def usual_shapes(incident: Incident, trouble: Trouble, failed: TimeRange) -> set[object]:
+@per_cluster
+def usual_shapes(data: ClusterData, trouble: Trouble, failed: TimeRange) -> set[object]:
     """Return the shapes of what a service logs when it starts and runs well."""
     if trouble.failure is None:
         return set()
-    shapes = set(_shapes_of_earlier_starts(incident, voice_of(incident, trouble)))
-    for node, (begin_us, end_us) in good_periods(incident, trouble.failure):
+    shapes = set(_shapes_of_earlier_starts(data, voice_of(data, trouble)))
+    for node, (begin_us, end_us) in good_periods(data, trouble.failure):
         settled_us = end_us + START_MESSAGES_END
         if begin_us <= failed.end_us:
             settled_us = min(settled_us, failed.begin_us - SECOND)
-        shapes |= _shapes_in(incident, voice_of(incident, trouble), node, TimeRange(begin_us, settled_us))
+        shapes |= _shapes_in(data, voice_of(data, trouble), node, TimeRange(begin_us, settled_us))
     return shapes
 
 
-@per_incident  # the failures of a resource share its good starts
-def _shapes_in(incident: Incident, voice: Voice, node: str | None, period: TimeRange) -> set[object]:
-    return {message.shape for message in _own_messages(incident, voice, node, period)}
+@per_cluster  # the failures of a resource share its good starts
+def _shapes_in(data: ClusterData, voice: Voice, node: str | None, period: TimeRange) -> set[object]:
+    return {message.shape for message in _own_messages(data, voice, node, period)}
 
 
-@per_incident
-def _shapes_of_earlier_starts(incident: Incident, voice: Voice) -> set[object]:
+@per_cluster
+def _shapes_of_earlier_starts(data: ClusterData, voice: Voice) -> set[object]:
     """Return the shapes of a service's last good starts before the logs begin, which the collector adds."""
     shapes: set[object] = set()
-    for node in nodes_of(incident):
-        sections = gathered_sections(incident, node, "last_starts.txt")
+    for node in nodes_of(data):
+        sections = gathered_sections(data, node, "last_starts.txt")
         own = (lines for name, lines in sections.items() if name == voice.resource or voice.is_own_unit(name))
         for line in chain.from_iterable(own):
-            fields = incident.fields_of(line.text)
+            fields = data.fields_of(line.text)
             text, _ = text_and_level(after_header(line.text, fields))
             shapes.add((fields.program, shape_of(text)))
     return shapes
 
 
-def _agent_output(incident: Incident, trouble: Trouble, period: TimeRange, known: list[LogMessage]) -> list[LogMessage]:
+def _agent_output(data: ClusterData, trouble: Trouble, period: TimeRange, known: list[LogMessage]) -> list[LogMessage]:
     """Return what the agent printed, which the cluster logs under its own name."""
     messages, told = [], "\n".join(message.text for message in known)
     for event in trouble.reports[:_MAX_MESSAGES]:
@@ -173,7 +173,7 @@ def _agent_output(incident: Incident, trouble: Trouble, period: TimeRange, known
             continue
         text, level = text_and_level(agent_message(event).removeprefix("ocf-exit-reason:"))
         if any(line.removeprefix("ocf-exit-reason:") not in told for line in text.split("; ")):
-            line = incident.quotes.evidence(Source(event.file, event.line))
+            line = data.quotes.evidence(Source(event.file, event.line))
             program = trouble.agent_type or trouble.resource
             messages.append(
                 LogMessage(
@@ -189,21 +189,21 @@ def _agent_output(incident: Incident, trouble: Trouble, period: TimeRange, known
     return messages
 
 
-def undated_log_ends(incident: Incident, trouble: Trouble) -> list[LogMessage]:
+def undated_log_ends(data: ClusterData, trouble: Trouble) -> list[LogMessage]:
     """Return the lines without a time that end the service's own logs, if it has not run since.  Their time is 0.
 
     What the same log ends with on a node without a failure is left out.
     """
     if not trouble.lasts or trouble.failure is None:
         return []
-    ends = list(_undated_ends(incident, voice_of(incident, trouble)))
-    failed = {run.node for run in failed_by_resource(incident).get(base_name(trouble.failure.first.resource), ())}
+    ends = list(_undated_ends(data, voice_of(data, trouble)))
+    failed = {run.node for run in failed_by_resource(data).get(base_name(trouble.failure.first.resource), ())}
     usual = {message.shape for message in ends if message.node not in failed}
     return first_of_each_shape(end for end in ends if end.node == trouble.node and end.shape not in usual)
 
 
-def _undated_ends(incident: Incident, voice: Voice) -> Iterator[LogMessage]:
-    excerpts = [log.open() for log in log_reader(incident).logs.values() if log.name.endswith(SERVICE_LOGS_FILE)]
+def _undated_ends(data: ClusterData, voice: Voice) -> Iterator[LogMessage]:
+    excerpts = [log.open() for log in log_reader(data).logs.values() if log.name.endswith(SERVICE_LOGS_FILE)]
     for log in excerpts:
         for numbers, path in log.sections:
             if path is None or not voice.has_log(path):

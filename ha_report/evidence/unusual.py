@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable
 from itertools import islice
 
-from ha_report.cluster.cluster_data import Incident, Window, per_incident
+from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
@@ -39,21 +39,21 @@ def _fair_share() -> LineFilter:
     return is_wanted
 
 
-def messages_before(incident: Incident, trouble: Trouble, period: TimeRange) -> list[LogMessage]:
+def messages_before(data: ClusterData, trouble: Trouble, period: TimeRange) -> list[LogMessage]:
     """Return what programs outside the cluster logged on a trouble's node in `period`, and when its first signs may show."""
     window = Window(min(period.begin_us, period.end_us - TROUBLE_ONSET), end_of_moment(period.end_us))
     nodes = [trouble.node] if trouble.node else []
-    latest = log_reader(incident).messages(
-        window, nodes, files=_distinct_logs(incident), wanted=_fair_share(), backwards=True, most_lines=MAX_LINES_READ
+    latest = log_reader(data).messages(
+        window, nodes, files=_distinct_logs(data), wanted=_fair_share(), backwards=True, most_lines=MAX_LINES_READ
     )
     return [message for message in islice(latest, _MAX_MESSAGES) if not _is_of_cluster(message)][::-1]
 
 
-@per_incident
-def _distinct_logs(incident: Incident) -> set[str]:
+@per_cluster
+def _distinct_logs(data: ClusterData) -> set[str]:
     """Return the logs without their copies, which would use up a program's share.  A copy has the same size and times."""
-    logs = log_reader(incident).logs
-    dated = (entry for entry in incident.inputs if entry.path in logs and entry.first_time_us is not None)
+    logs = log_reader(data).logs
+    dated = (entry for entry in data.inputs if entry.path in logs and entry.first_time_us is not None)
     alike = grouped(
         dated, lambda entry: (logs[entry.path].writers, entry.bytes, entry.first_time_us, entry.last_time_us)
     )
@@ -66,28 +66,28 @@ def _is_of_cluster(message: LogMessage) -> bool:
 
 
 def unusual_among(
-    incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]
+    data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]
 ) -> list[LogMessage]:
     """Return the unusual messages, the last of each shape."""
     latest = {message.shape: message for message in messages if message.text and not is_login(message)}
     unusual = (
         message
         for message in latest.values()
-        if _may_matter(incident, trouble, period, used, message) and not baseline(incident).has_seen(message)
+        if _may_matter(data, trouble, period, used, message) and not baseline(data).has_seen(message)
     )
     return sorted(unusual, key=lambda message: message.time_us)
 
 
-def _may_matter(incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings, message: LogMessage) -> bool:
+def _may_matter(data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, message: LogMessage) -> bool:
     """Within `period`, any message of an outsider may.  Before it, errors do, and what names a thing of the service."""
     is_within, is_error = message.time_us >= period.begin_us, message.level in ("error", "crit")
-    voice = voice_of(incident, trouble)
+    voice = voice_of(data, trouble)
     if voice.wrote(message):
         if is_within and voice.shares_tag(message):
-            return message.shape not in usual_shapes(incident, trouble, period)
+            return message.shape not in usual_shapes(data, trouble, period)
         return not is_within and trouble.operation == "monitor" and is_error
-    if resource := _resource_behind(incident, message):
-        return is_within and is_error and not _has_own_finding(incident, resource, message, period)
+    if resource := _resource_behind(data, message):
+        return is_within and is_error and not _has_own_finding(data, resource, message, period)
     if _is_system_manager(message):
         return is_within and reports_trouble(message)
     if message.program == "kernel":
@@ -99,12 +99,12 @@ def _is_system_manager(message: LogMessage) -> bool:
     return message.program in ("systemd", "(systemd)", "systemd-logind", "systemd-journald", "dbus-daemon")
 
 
-def _has_own_finding(incident: Incident, resource: str, message: LogMessage, period: TimeRange) -> bool:
+def _has_own_finding(data: ClusterData, resource: str, message: LogMessage, period: TimeRange) -> bool:
     """Say whether another resource failed at about the time of its message."""
     near = Window(message.time_us - TROUBLE_ONSET, period.end_us + TROUBLE_ONSET)
-    return any(near.holds(failure.time_us) for failure in failures_at(incident, resource, message.node))
+    return any(near.holds(failure.time_us) for failure in failures_at(data, resource, message.node))
 
 
-def _resource_behind(incident: Incident, message: LogMessage) -> str | None:
+def _resource_behind(data: ClusterData, message: LogMessage) -> str | None:
     """Return the resource whose agent, service or unit a message is of."""
-    return message.resource or next((voice.resource for voice in all_voices(incident) if voice.wrote(message)), None)
+    return message.resource or next((voice.resource for voice in all_voices(data) if voice.wrote(message)), None)

@@ -4,7 +4,7 @@ import posixpath
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.nodes.node_paths import statuses_of
@@ -42,10 +42,10 @@ class UsedThings(NamedTuple):
 
 
 def used_things(
-    incident: Incident, voice: Voice, messages: Iterable[str] = (), logged: Iterable[LogMessage] = ()
+    data: ClusterData, voice: Voice, messages: Iterable[str] = (), logged: Iterable[LogMessage] = ()
 ) -> UsedThings:
     """Return what a service uses on any node or names in `messages`, and the ids of its processes among `logged`."""
-    paths, names = _configured_things(incident, voice)
+    paths, names = _configured_things(data, voice)
     own_lines = (each.lines[0].text for each in logged if each.program != "systemd" and voice.wrote(each))
     names |= {pid[1] for line in own_lines if (pid := _PID.search(line))}
     text = "\n".join(messages)
@@ -54,19 +54,19 @@ def used_things(
     return UsedThings(paths | said_paths, names, frozenset((*_WORD.findall(text), *folders)))
 
 
-@per_incident
-def _configured_things(incident: Incident, voice: Voice) -> tuple[frozenset[str], frozenset[str]]:
+@per_cluster
+def _configured_things(data: ClusterData, voice: Voice) -> tuple[frozenset[str], frozenset[str]]:
     if not voice.resource:
         return frozenset(), frozenset()
-    values = list((parameters_of(incident, voice.resource) or {}).values())
+    values = list((parameters_of(data, voice.resource) or {}).values())
     paths = set(_PATH.findall(" ".join(values)))
     names = {voice.resource, *voice.names, *filter(None, [voice.unit]), *values}
-    for node in nodes_of(incident):
-        for need in needs_of(incident, node, voice.resource, *_KINDS_WITH_PATH):
+    for node in nodes_of(data):
+        for need in needs_of(data, node, voice.resource, *_KINDS_WITH_PATH):
             paths.update(_PATH.findall(need.thing))
-        for need in needs_of(incident, node, voice.resource, *_KINDS_WITH_NAME):
+        for need in needs_of(data, node, voice.resource, *_KINDS_WITH_NAME):
             names.update(_WORD.findall(need.word(0)))
-        for path in (*statuses_of(incident, node), *config_files(incident, node)):
+        for path in (*statuses_of(data, node), *config_files(data, node)):
             if any(matches_program_name(part, voice.names) for part in path.split("/")[2:]):
                 paths.add(path)
     return frozenset(paths), frozenset(name.lower() for name in names) - _NAMES_OF_ANYTHING

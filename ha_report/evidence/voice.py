@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from functools import cached_property
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, configured_resources
 from ha_report.cluster.config.service_names import matches_program_name, service_names
 from ha_report.cluster.model.core import base_name
@@ -29,7 +29,7 @@ _HELPERS = frozenset(("systemd", "sudo", "su", "runuser"))  # they write for any
 class Voice:
     """The names under which a resource logs."""
 
-    incident: Incident
+    data: ClusterData
     resource: str
     agent: str | None
     names: frozenset[str]
@@ -41,7 +41,7 @@ class Voice:
 
     @cached_property
     def _tags(self) -> set[str]:
-        return _tags_by_unit(self.incident).get(self.unit, set())
+        return _tags_by_unit(self.data).get(self.unit, set())
 
     @cached_property
     def _any_name(self) -> re.Pattern[str]:
@@ -72,12 +72,12 @@ class Voice:
 
     def shares_tag(self, message: LogMessage) -> bool:
         """Say whether only its tag, such as "sh", makes a message the resource's, and other units use that tag too."""
-        others = (tags for unit, tags in _tags_by_unit(self.incident).items() if unit != self.unit)
+        others = (tags for unit, tags in _tags_by_unit(self.data).items() if unit != self.unit)
         return message.origin is None and any(message.program in tags for tags in others)
 
     def has_log(self, path: str) -> bool:
         """Say whether the service writes to a log."""
-        return _has_log(self.incident, self, path)
+        return _has_log(self.data, self, path)
 
     def is_own_unit(self, unit: str) -> bool:
         """Say whether a unit is the resource's, or is named after its service."""
@@ -91,45 +91,45 @@ def is_outside_cluster(line: str) -> bool:
     return _CLUSTER_HEADER.search(line, 0, _HEADER_COLUMNS) is None
 
 
-def voice_of(incident: Incident, trouble: Trouble) -> Voice:
+def voice_of(data: ClusterData, trouble: Trouble) -> Voice:
     """Return the voice of what a trouble is about."""
-    return _voice(incident, trouble.resource, trouble.agent, trouble.speakers)
+    return _voice(data, trouble.resource, trouble.agent, trouble.speakers)
 
 
-def voice_of_resource(incident: Incident, resource: str) -> Voice:
+def voice_of_resource(data: ClusterData, resource: str) -> Voice:
     """Return the voice of any resource."""
-    agent = agent_of(incident, resource)
-    return _voice(incident, resource, agent, service_names(incident, resource, agent))
+    agent = agent_of(data, resource)
+    return _voice(data, resource, agent, service_names(data, resource, agent))
 
 
-@per_incident
-def all_voices(incident: Incident) -> list[Voice]:
+@per_cluster
+def all_voices(data: ClusterData) -> list[Voice]:
     """Return the voices of the configured resources."""
-    return [voice_of_resource(incident, resource.id) for resource in configured_resources(incident) if resource.agent]
+    return [voice_of_resource(data, resource.id) for resource in configured_resources(data) if resource.agent]
 
 
-@per_incident
-def _voice(incident: Incident, resource: str, agent: str | None, names: frozenset[str]) -> Voice:
-    return Voice(incident, resource, agent, names)
+@per_cluster
+def _voice(data: ClusterData, resource: str, agent: str | None, names: frozenset[str]) -> Voice:
+    return Voice(data, resource, agent, names)
 
 
-@per_incident
-def _has_log(incident: Incident, voice: Voice, path: str) -> bool:
+@per_cluster
+def _has_log(data: ClusterData, voice: Voice, path: str) -> bool:
     if not voice.resource or UNIT.fullmatch(path):
         return False
-    for node in nodes_of(incident):
+    for node in nodes_of(data):
         trouble = Trouble(TroubleKind.OPERATION, voice.resource, node, agent=voice.agent, speakers=voice.names)
-        named = {need.word(0) for need in needs_of(incident, node, voice.resource, "writes", "names")}
-        if path in named or is_log_of(incident, trouble, "/" + path.lstrip("/")):
+        named = {need.word(0) for need in needs_of(data, node, voice.resource, "writes", "names")}
+        if path in named or is_log_of(data, trouble, "/" + path.lstrip("/")):
             return True
     return False
 
 
-@per_incident
-def _tags_by_unit(incident: Incident) -> dict[str | None, set[str]]:
+@per_cluster
+def _tags_by_unit(data: ClusterData) -> dict[str | None, set[str]]:
     """Return the programs whose lines `systemctl status` shows for each unit."""
     tags: dict[str | None, set[str]] = {}
-    excerpts = [log.open() for log in log_reader(incident).logs.values() if log.name.endswith(SERVICE_LOGS_FILE)]
+    excerpts = [log.open() for log in log_reader(data).logs.values() if log.name.endswith(SERVICE_LOGS_FILE)]
     for log in excerpts:
         for numbers, origin in log.sections:
             if origin and UNIT.fullmatch(origin):

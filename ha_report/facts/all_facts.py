@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.facts import (
@@ -23,7 +23,7 @@ from ha_report.facts import (
 from ha_report.facts.end_of_evidence import limited_to_evidence
 from ha_report.facts.model import Fact, FactKind, order_of
 
-_BUILDERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
+_BUILDERS: dict[FactKind, Callable[[ClusterData], list[Fact]]] = {
     FactKind.RAN: partial(of_runs.run_facts, kind=FactKind.RAN),
     FactKind.PROMOTED: partial(of_runs.run_facts, kind=FactKind.PROMOTED),
     FactKind.FAILED: of_failures.all_failure_facts,
@@ -61,49 +61,49 @@ _BUILDERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
 }
 
 
-@per_incident
-def facts_of(incident: Incident, *kinds: FactKind) -> list[Fact]:
+@per_cluster
+def facts_of(data: ClusterData, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` (default: all) in order of time; those without a time come last."""
     if len(kinds) == 1:
-        return limited_to_evidence(incident, kinds[0], _BUILDERS[kinds[0]](incident))
-    return sorted((fact for kind in kinds or FactKind for fact in facts_of(incident, kind)), key=order_of)
+        return limited_to_evidence(data, kinds[0], _BUILDERS[kinds[0]](data))
+    return sorted((fact for kind in kinds or FactKind for fact in facts_of(data, kind)), key=order_of)
 
 
-def fact_with_id(incident: Incident, fact_id: str) -> Fact:
+def fact_with_id(data: ClusterData, fact_id: str) -> Fact:
     """Return the fact that has an id."""
-    return _by_id(incident, FactKind(fact_id.rpartition("-")[0]))[fact_id]
+    return _by_id(data, FactKind(fact_id.rpartition("-")[0]))[fact_id]
 
 
-def facts_of_resource(incident: Incident, resource: str, *kinds: FactKind) -> list[Fact]:
+def facts_of_resource(data: ClusterData, resource: str, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about a resource, in order of time."""
-    return _by_field(incident, "resource", kinds).get(resource, [])
+    return _by_field(data, "resource", kinds).get(resource, [])
 
 
-def facts_of_node(incident: Incident, node: str, *kinds: FactKind) -> list[Fact]:
+def facts_of_node(data: ClusterData, node: str, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about a node, in order of time."""
-    return _by_field(incident, "node", kinds).get(node, [])
+    return _by_field(data, "node", kinds).get(node, [])
 
 
-def facts_following(incident: Incident, fact: Fact, *kinds: FactKind) -> list[Fact]:
+def facts_following(data: ClusterData, fact: Fact, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` whose `follows` is `fact`, in order of time."""
-    return _by_field(incident, "follows", kinds).get(fact.id, [])
+    return _by_field(data, "follows", kinds).get(fact.id, [])
 
 
-def facts_during(incident: Incident, span: tuple[int, int], *kinds: FactKind) -> list[Fact]:
+def facts_during(data: ClusterData, span: tuple[int, int], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` that may overlap `span`, in order of time."""
-    return _time_index(incident, kinds).overlapping(*span)
+    return _time_index(data, kinds).overlapping(*span)
 
 
-@per_incident
-def _by_id(incident: Incident, kind: FactKind) -> dict[str, Fact]:
-    return {fact.id: fact for fact in facts_of(incident, kind)}
+@per_cluster
+def _by_id(data: ClusterData, kind: FactKind) -> dict[str, Fact]:
+    return {fact.id: fact for fact in facts_of(data, kind)}
 
 
-@per_incident
-def _by_field(incident: Incident, field: str, kinds: tuple[FactKind, ...]) -> dict[str | None, list[Fact]]:
-    return grouped(facts_of(incident, *kinds), lambda fact: getattr(fact, field))
+@per_cluster
+def _by_field(data: ClusterData, field: str, kinds: tuple[FactKind, ...]) -> dict[str | None, list[Fact]]:
+    return grouped(facts_of(data, *kinds), lambda fact: getattr(fact, field))
 
 
-@per_incident
-def _time_index(incident: Incident, kinds: tuple[FactKind, ...]) -> TimeIndex[Fact]:
-    return TimeIndex(facts_of(incident, *kinds), lambda fact: fact.span)
+@per_cluster
+def _time_index(data: ClusterData, kinds: tuple[FactKind, ...]) -> TimeIndex[Fact]:
+    return TimeIndex(facts_of(data, *kinds), lambda fact: fact.span)

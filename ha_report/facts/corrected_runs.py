@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_runs import runs_of
@@ -13,11 +13,11 @@ from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.history.time_bounds import last_of
 
 
-def corrected_run_intervals(incident: Incident) -> list[RunInterval]:
+def corrected_run_intervals(data: ClusterData) -> list[RunInterval]:
     """Return the history's run intervals, each with an end that lies within the bounds of its fact."""
-    ends = _corrected_ends(incident)
+    ends = _corrected_ends(data)
     corrected = []
-    for run in all_run_intervals(incident):
+    for run in all_run_intervals(data):
         if end_us := ends.get((run.resource, run.end_us)):
             corrected.append(run._replace(end_us=max(end_us, run.begin_us)))
         else:
@@ -25,24 +25,24 @@ def corrected_run_intervals(incident: Incident) -> list[RunInterval]:
     return corrected
 
 
-def corrected_downtimes(incident: Incident, gaps: Sequence[Downtime]) -> Sequence[Downtime]:
+def corrected_downtimes(data: ClusterData, gaps: Sequence[Downtime]) -> Sequence[Downtime]:
     """Return the history's downtimes, each beginning where `corrected_run_intervals` ends the run before it."""
-    ends = _corrected_ends(incident)
+    ends = _corrected_ends(data)
     if not ends:
         return gaps
     dated = (gap._replace(begin_us=ends.get((gap.resource, gap.begin_us), gap.begin_us)) for gap in gaps)
     return [gap for gap in dated if gap.begin_us < (gap.end_us or END_OF_TIME)]
 
 
-@per_incident
-def _corrected_ends(incident: Incident) -> dict[tuple[str, int | None], int]:
+@per_cluster
+def _corrected_ends(data: ClusterData) -> dict[tuple[str, int | None], int]:
     """Map a resource and the time at which its node was lost to the nearest time at which it can have stopped.
 
     The history ends a run when contact is lost, but a node whose corosync died keeps its services until it is fenced.
     """
-    if not absences(incident):
+    if not absences(data):
         return {}
-    by_resource = runs_of(incident, FactKind.RAN)
+    by_resource = runs_of(data, FactKind.RAN)
     ends: dict[tuple[str, int | None], int] = {}
     for run in (run for runs in by_resource.values() for run in runs):
         after, end = run.after, run.fact.end

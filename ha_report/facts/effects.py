@@ -3,7 +3,7 @@
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import constraint_edges, linked_resources
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.operations.fenced_for_failure import decision_to_fence
@@ -29,21 +29,21 @@ INTENDED_DOWNTIME = ("disabled", "removed")  # values of `how` for intended down
 _SCHEDULER_CAUSES = (PeriodCause.DEPENDENCY.value, PeriodCause.PLACEMENT.value, None)
 
 
-def with_effects(incident: Incident, causes: Iterable[Fact]) -> list[Fact]:
+def with_effects(data: ClusterData, causes: Iterable[Fact]) -> list[Fact]:
     """Return facts and all that followed from them, directly or not, in order of time."""
     by_id = {fact.id: fact for fact in causes}
     queue = list(by_id.values())
     for fact in queue:
         if fact.kind not in _EFFECT_FINDERS:
             continue
-        for effect in _EFFECT_FINDERS[fact.kind](incident, fact):
+        for effect in _EFFECT_FINDERS[fact.kind](data, fact):
             if effect.id not in by_id:
                 by_id[effect.id] = effect
                 queue.append(effect)
     return sorted(queue, key=order_of)
 
 
-def is_recovery(incident: Incident, fact: Fact) -> bool:
+def is_recovery(data: ClusterData, fact: Fact) -> bool:
     """Say whether a fact ended in a recovery: a split or a broken link also ends when a node goes down."""
     if fact.end is None or fact.end.latest_us is None:
         return False
@@ -51,60 +51,60 @@ def is_recovery(incident: Incident, fact: Fact) -> bool:
         return True
     nodes = {fact.node, *fact.others, *(node for side in fact.sides for node in side)}
     span = (fact.end.earliest_us or fact.end.latest_us) - CLOCK_SKEW, fact.end.latest_us + CLOCK_SKEW
-    absences = facts_during(incident, span, FactKind.ABSENT, FactKind.FENCED)
+    absences = facts_during(data, span, FactKind.ABSENT, FactKind.FENCED)
     return not any(
         absence.node in nodes and (order_of(absence) >= span[0] or absence.span[1] > span[1] + NEW_MEMBERSHIP)
         for absence in absences
     )
 
 
-def _effects_of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
+def _effects_of_failure(data: ClusterData, failure: Fact) -> Iterator[Fact]:
     """Yield what a failure led to, and the outage that it prolonged."""
     yield from facts_following(
-        incident, failure, *OUTAGES, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.FENCING_REQUESTED
+        data, failure, *OUTAGES, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.FENCING_REQUESTED
     )
     if failure.resource:
-        for outage in _outages_of(incident, failure.resource).overlapping(*failure.span):
+        for outage in _outages_of(data, failure.resource).overlapping(*failure.span):
             if outage.how not in INTENDED_DOWNTIME and (failure.time_us is not None or outage.lasts):
                 yield outage
-    if failure.time_us and (_is_unblocked_stop(incident, failure) or failure.id in _blamed_for_fencing(incident)):
+    if failure.time_us and (_is_unblocked_stop(data, failure) or failure.id in _blamed_for_fencing(data)):
         span = failure.time_us, failure.span[1] + FENCE_DEVICE_TO_RESULT
-        fencings = facts_during(incident, span, FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
+        fencings = facts_during(data, span, FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
         yield from [fact for fact in fencings if fact.node == failure.node][:1]
 
 
-def _effects_of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
+def _effects_of_outage(data: ClusterData, outage: Fact) -> Iterator[Fact]:
     """Yield how an outage ended and, if its resource failed, the outages of the resources that need it."""
-    yield from facts_following(incident, outage, *TRANSFERS, FactKind.HELD)
+    yield from facts_following(data, outage, *TRANSFERS, FactKind.HELD)
     if outage.lasts and outage.how != PeriodCause.DEPENDENCY.value:
-        yield from _outages_of_dependents(incident, outage)
+        yield from _outages_of_dependents(data, outage)
     if outage.how != PeriodCause.FAILURE.value:
         return
-    needed = outage.resource if constraint_edges(incident) else None
-    if dependents := _dependent_outages(incident).get(needed):
+    needed = outage.resource if constraint_edges(data) else None
+    if dependents := _dependent_outages(data).get(needed):
         yield from dependents.overlapping(*outage.span)
 
 
-def _outages_of_dependents(incident: Incident, fact: Fact) -> Iterator[Fact]:
+def _outages_of_dependents(data: ClusterData, fact: Fact) -> Iterator[Fact]:
     if fact.resource is None or not fact.lasts:
         return
-    for edge in waiting_for(incident, fact.resource):
-        last = facts_of_resource(incident, edge.dependent, FactKind.DOWN)[-1:]
+    for edge in waiting_for(data, fact.resource):
+        last = facts_of_resource(data, edge.dependent, FactKind.DOWN)[-1:]
         yield from (outage for outage in last if outage.lasts and outage.how not in INTENDED_DOWNTIME)
 
 
-@per_incident
-def _dependent_outages(incident: Incident) -> dict[str | None, TimeIndex[Fact]]:
+@per_cluster
+def _dependent_outages(data: ClusterData) -> dict[str | None, TimeIndex[Fact]]:
     """Return the outages that the scheduler caused, keyed by each resource that the stopped one depends on.
 
     If no constraints are known, the key None has the outages that the scheduler attributed to a dependency.
     """
     by_dependency: dict[str | None, list[Fact]] = {}
-    for outage in facts_of(incident, *OUTAGES):
+    for outage in facts_of(data, *OUTAGES):
         if outage.resource is None or outage.follows is not None or outage.how not in _SCHEDULER_CAUSES:
             continue
-        if constraint_edges(incident):
-            for needed in _dependencies_of(incident, outage.resource):
+        if constraint_edges(data):
+            for needed in _dependencies_of(data, outage.resource):
                 by_dependency.setdefault(needed, []).append(outage)
         elif outage.how == PeriodCause.DEPENDENCY.value:
             by_dependency.setdefault(None, []).append(outage)
@@ -114,113 +114,105 @@ def _dependent_outages(incident: Incident) -> dict[str | None, TimeIndex[Fact]]:
     }
 
 
-def _effects_of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
-    yield from facts_following(
-        incident, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED
-    )
-    yield from _facts_begun_during(incident, absence, FactKind.NO_QUORUM)
+def _effects_of_absence(data: ClusterData, absence: Fact) -> Iterator[Fact]:
+    yield from facts_following(data, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED)
+    yield from _facts_begun_during(data, absence, FactKind.NO_QUORUM)
     if absence.how != Onset.REQUEST.value:  # a node that shuts down stops its resources first
-        yield from _facts_begun_during(incident, absence, FactKind.RAN_TWICE)
+        yield from _facts_begun_during(data, absence, FactKind.RAN_TWICE)
     if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
-        stopped = _outages_begun_between(incident, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
+        stopped = _outages_begun_between(data, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
         requested = (
             outage for outage in stopped if outage.node == absence.node and outage.how == PeriodCause.REQUEST.value
         )
         yield from {outage.resource: outage for outage in requested}.values()
 
 
-def _effects_of_request(incident: Incident, request: Fact) -> Iterator[Fact]:
-    yield from _results_by_request(incident).get(request.id, ())
+def _effects_of_request(data: ClusterData, request: Fact) -> Iterator[Fact]:
+    yield from _results_by_request(data).get(request.id, ())
 
 
-def _effects_of_fencing(incident: Incident, result: Fact) -> Iterator[Fact]:
+def _effects_of_fencing(data: ClusterData, result: Fact) -> Iterator[Fact]:
     """Yield the absence that a fencing began or prolonged, and the success that ended failed attempts."""
-    yield from (fact for fact in facts_during(incident, result.span, FactKind.ABSENT) if fact.id == result.follows)
-    yield from (fact for fact in facts_during(incident, result.span, *FENCING_RESULTS) if fact.node == result.node)
+    yield from (fact for fact in facts_during(data, result.span, FactKind.ABSENT) if fact.id == result.follows)
+    yield from (fact for fact in facts_during(data, result.span, *FENCING_RESULTS) if fact.node == result.node)
 
 
-def _effects_of_split(incident: Incident, split: Fact) -> Iterator[Fact]:
+def _effects_of_split(data: ClusterData, split: Fact) -> Iterator[Fact]:
     """Yield what began during a split.  If its begin is unknown, it reaches back no further than the previous one."""
-    ends = _ends_of_splits(incident)
+    ends = _ends_of_splits(data)
     if split.begin.earliest_us is None and (ended := bisect_left(ends, order_of(split))):
         split = split._replace(begin=split.begin._replace(earliest_us=ends[ended - 1]))
-    yield from _facts_begun_during(incident, split, FactKind.NO_QUORUM, FactKind.RAN_TWICE, FactKind.FENCING_REQUESTED)
-    yield from (
-        fact for fact in _facts_begun_during(incident, split, FactKind.ABSENT) if fact.how == Onset.CUT_OFF.value
-    )
+    yield from _facts_begun_during(data, split, FactKind.NO_QUORUM, FactKind.RAN_TWICE, FactKind.FENCING_REQUESTED)
+    yield from (fact for fact in _facts_begun_during(data, split, FactKind.ABSENT) if fact.how == Onset.CUT_OFF.value)
 
 
-def _effects_of_link(incident: Incident, link: Fact) -> Iterator[Fact]:
+def _effects_of_link(data: ClusterData, link: Fact) -> Iterator[Fact]:
     if link.time_us is not None:
-        yield from facts_during(
-            incident, (link.time_us, min(link.span[1], link.time_us + CAUSE_TO_SPLIT)), FactKind.SPLIT
-        )
+        yield from facts_during(data, (link.time_us, min(link.span[1], link.time_us + CAUSE_TO_SPLIT)), FactKind.SPLIT)
 
 
-def _effects_of_lost_quorum(incident: Incident, loss: Fact) -> Iterator[Fact]:
-    yield from facts_following(incident, loss, *OUTAGES)
+def _effects_of_lost_quorum(data: ClusterData, loss: Fact) -> Iterator[Fact]:
+    yield from facts_following(data, loss, *OUTAGES)
 
 
-def _effects_of_standby(incident: Incident, standby: Fact) -> Iterator[Fact]:
+def _effects_of_standby(data: ClusterData, standby: Fact) -> Iterator[Fact]:
     if standby.begin.earliest_us is not None:
-        stopped = _outages_begun_between(incident, *standby.span)
+        stopped = _outages_begun_between(data, *standby.span)
         yield from (outage for outage in stopped if outage.node == standby.node and outage.follows is None)
 
 
-@per_incident  # many troubles lead to the same absence
-def _facts_begun_during(incident: Incident, cause: Fact, *kinds: FactKind) -> tuple[Fact, ...]:
-    overlapping = facts_during(incident, cause.span, *kinds)
+@per_cluster  # many troubles lead to the same absence
+def _facts_begun_during(data: ClusterData, cause: Fact, *kinds: FactKind) -> tuple[Fact, ...]:
+    overlapping = facts_during(data, cause.span, *kinds)
     return tuple(fact for fact in overlapping if order_of(fact) >= cause.span[0] - CLOCK_SKEW)
 
 
-def _outages_begun_between(incident: Incident, first_us: int, last_us: int) -> list[Fact]:
+def _outages_begun_between(data: ClusterData, first_us: int, last_us: int) -> list[Fact]:
     """Return the outages that began between two times."""
-    return _outages_by_begin(incident).overlapping(first_us, last_us)
+    return _outages_by_begin(data).overlapping(first_us, last_us)
 
 
-def _is_unblocked_stop(incident: Incident, failure: Fact) -> bool:
+def _is_unblocked_stop(data: ClusterData, failure: Fact) -> bool:
     """Say whether a stop failed without on-fail=block, so that the cluster fences its node."""
-    return failure.detail == "stop" and not facts_following(incident, failure, FactKind.HELD)
+    return failure.detail == "stop" and not facts_following(data, failure, FactKind.HELD)
 
 
-@per_incident
-def _blamed_for_fencing(incident: Incident) -> set[str]:
+@per_cluster
+def _blamed_for_fencing(data: ClusterData) -> set[str]:
     """Return the ids of the failures for which the scheduler decided to fence; the request itself may be in no log."""
-    return {fact.id for failure, fact in failed_facts(incident).items() if decision_to_fence(incident, failure)}
+    return {fact.id for failure, fact in failed_facts(data).items() if decision_to_fence(data, failure)}
 
 
-@per_incident
-def _ends_of_splits(incident: Incident) -> list[int]:
-    return sorted(split.span[1] for split in facts_of(incident, FactKind.SPLIT))
+@per_cluster
+def _ends_of_splits(data: ClusterData) -> list[int]:
+    return sorted(split.span[1] for split in facts_of(data, FactKind.SPLIT))
 
 
-@per_incident
-def _outages_by_begin(incident: Incident) -> TimeIndex[Fact]:
-    return TimeIndex(facts_of(incident, *OUTAGES), lambda fact: (order_of(fact), order_of(fact)))
+@per_cluster
+def _outages_by_begin(data: ClusterData) -> TimeIndex[Fact]:
+    return TimeIndex(facts_of(data, *OUTAGES), lambda fact: (order_of(fact), order_of(fact)))
 
 
-@per_incident
-def _outages_of(incident: Incident, resource: str) -> TimeIndex[Fact]:
-    return TimeIndex(facts_of_resource(incident, resource, *OUTAGES), lambda fact: fact.span)
+@per_cluster
+def _outages_of(data: ClusterData, resource: str) -> TimeIndex[Fact]:
+    return TimeIndex(facts_of_resource(data, resource, *OUTAGES), lambda fact: fact.span)
 
 
-@per_incident
-def _dependencies_of(incident: Incident, resource: str) -> frozenset[str]:
-    return frozenset(
-        (*linked_resources(incident, "order", resource), *linked_resources(incident, "colocation", resource))
-    )
+@per_cluster
+def _dependencies_of(data: ClusterData, resource: str) -> frozenset[str]:
+    return frozenset((*linked_resources(data, "order", resource), *linked_resources(data, "colocation", resource)))
 
 
-@per_incident
-def _results_by_request(incident: Incident) -> dict[str, list[Fact]]:
+@per_cluster
+def _results_by_request(data: ClusterData) -> dict[str, list[Fact]]:
     by_request: dict[str, list[Fact]] = {}
-    for fencing, results in result_facts(incident).items():
+    for fencing, results in result_facts(data).items():
         if fencing.request:
-            by_request.setdefault(request_facts(incident)[fencing.request].id, []).extend(results)
+            by_request.setdefault(request_facts(data)[fencing.request].id, []).extend(results)
     return by_request
 
 
-_EFFECT_FINDERS: dict[FactKind, Callable[[Incident, Fact], Iterator[Fact]]] = {
+_EFFECT_FINDERS: dict[FactKind, Callable[[ClusterData, Fact], Iterator[Fact]]] = {
     FactKind.FAILED: _effects_of_failure,
     FactKind.HELD: _outages_of_dependents,
     FactKind.ABSENT: _effects_of_absence,

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import TimeIndex, timed_between, written_by
 from ha_report.cluster.nodes.boots import Boot
 from ha_report.cluster.nodes.daemon_deaths import causing_death
@@ -65,49 +65,47 @@ class Episode(NamedTuple):
         return self.absence.fenced if self.absence else None
 
 
-@per_incident
-def episodes(incident: Incident) -> dict[Departure, Episode]:
+@per_cluster
+def episodes(data: ClusterData) -> dict[Departure, Episode]:
     """Return the episode of each departure, in order of time."""
-    absence_by_departure = (
-        {absence.departure: absence for absence in absences(incident)} if departures(incident) else {}
-    )
+    absence_by_departure = {absence.departure: absence for absence in absences(data)} if departures(data) else {}
     by_departure = {}
-    for departure in departures(incident):
-        absence = absence_by_departure.get(departure) or absence_at(incident, departure.node, departure.time_us)
-        fact = absent_facts(incident)[absence] if absence else _fact_without_absence(incident, departure)
-        death = causing_death(incident, departure)
+    for departure in departures(data):
+        absence = absence_by_departure.get(departure) or absence_at(data, departure.node, departure.time_us)
+        fact = absent_facts(data)[absence] if absence else _fact_without_absence(data, departure)
+        death = causing_death(data, departure)
         by_departure[departure] = Episode(
             departure,
             absence,
             fact,
-            boot_end_of(incident, departure),
-            stall=stall_before(incident, departure, departure.node),
-            reporter_stall=stall_of_reporter(incident, departure),
-            death=death and death_facts(incident)[death],
+            boot_end_of(data, departure),
+            stall=stall_before(data, departure, departure.node),
+            reporter_stall=stall_of_reporter(data, departure),
+            death=death and death_facts(data)[death],
         )
     return by_departure
 
 
-def _fact_without_absence(incident: Incident, departure: Departure) -> Fact:
+def _fact_without_absence(data: ClusterData, departure: Departure) -> Fact:
     onset, begin = _ONSET_BY_KIND.get(departure.kind, Onset.LOST), at(departure.time_us)
     if onset in (Onset.LOST, Onset.CUT_OFF):
-        begin = within(in_ring_until(incident, departure), silent_since(incident, departure))
+        begin = within(in_ring_until(data, departure), silent_since(data, departure))
     end = None if departure.back_us is None else at(departure.back_us)
     observers = tuple(sorted({report.writer for report in departure.reports if report.writer}))
     return Fact(FactKind.ABSENT, begin, end, node=departure.node, others=observers, how=onset.value)
 
 
-def episodes_during(incident: Incident, span: tuple[int, int]) -> list[Episode]:
+def episodes_during(data: ClusterData, span: tuple[int, int]) -> list[Episode]:
     """Return the episodes that may overlap `span`; a loss precedes its report by at most the token timeout."""
-    return _episode_index(incident).overlapping(*span)
+    return _episode_index(data).overlapping(*span)
 
 
-@per_incident
-def _episode_index(incident: Incident) -> TimeIndex[Episode]:
+@per_cluster
+def _episode_index(data: ClusterData) -> TimeIndex[Episode]:
     def span_of(episode: Episode) -> tuple[int, int]:
         return max(episode.fact.span[0], episode.departure.time_us - LONGEST_TOKEN) - CLOCK_SKEW, episode.fact.span[1]
 
-    return TimeIndex(episodes(incident).values(), span_of)
+    return TimeIndex(episodes(data).values(), span_of)
 
 
 def reset_span(episode: Episode) -> tuple[int, int]:
@@ -116,83 +114,83 @@ def reset_span(episode: Episode) -> tuple[int, int]:
     return (episode.fact.time_us or noticed_us) - LINK_DETECTION_TIME, noticed_us + POWER_CYCLE
 
 
-def quorum_lost_in(incident: Incident, episode: Episode) -> Fact | None:
+def quorum_lost_in(data: ClusterData, episode: Episode) -> Fact | None:
     """Return the loss of quorum that a departure caused for the nodes that reported it."""
     noticed_us, observers = episode.departure.time_us, set(episode.fact.others)
-    for loss in facts_during(incident, (noticed_us, noticed_us + NEW_MEMBERSHIP), FactKind.NO_QUORUM):
+    for loss in facts_during(data, (noticed_us, noticed_us + NEW_MEMBERSHIP), FactKind.NO_QUORUM):
         if loss.begin.earliest_us is not None and (observers.intersection(loss.others) or not loss.others):
-            if _has_departure_between(incident, noticed_us + CLOCK_SKEW, order_of(loss) + ROUNDING):
+            if _has_departure_between(data, noticed_us + CLOCK_SKEW, order_of(loss) + ROUNDING):
                 return None
             return loss
     return None
 
 
-def _has_departure_between(incident: Incident, first_us: int, last_us: int) -> bool:
+def _has_departure_between(data: ClusterData, first_us: int, last_us: int) -> bool:
     return any(
-        first_us < episode.departure.time_us <= last_us for episode in episodes_during(incident, (first_us, last_us))
+        first_us < episode.departure.time_us <= last_us for episode in episodes_during(data, (first_us, last_us))
     )
 
 
-def is_fenced_for_failure(incident: Incident, episode: Episode) -> bool:
+def is_fenced_for_failure(data: ClusterData, episode: Episode) -> bool:
     """Say whether the cluster had the node fenced because an operation had failed there."""
     decisions = (event for event in episode.departure.proof if event.kind == "fencing-scheduled")
-    if any(blamed_failure(incident, decision) for decision in decisions):
+    if any(blamed_failure(data, decision) for decision in decisions):
         return True
     request = episode.absence and episode.absence.request
     if request and request.decision and request.decision.reason:
-        return blamed_failure(incident, request.decision) is not None
-    return request is not None and request_facts(incident)[request].id in _effect_ids_of_failed_stops(incident)
+        return blamed_failure(data, request.decision) is not None
+    return request is not None and request_facts(data)[request].id in _effect_ids_of_failed_stops(data)
 
 
-@per_incident
-def _effect_ids_of_failed_stops(incident: Incident) -> set[str]:
-    stops = (fact for fact in facts_of(incident, FactKind.FAILED) if fact.detail in ("stop", "demote"))
-    return {fact.id for fact in with_effects(incident, stops)}
+@per_cluster
+def _effect_ids_of_failed_stops(data: ClusterData) -> set[str]:
+    stops = (fact for fact in facts_of(data, FactKind.FAILED) if fact.detail in ("stop", "demote"))
+    return {fact.id for fact in with_effects(data, stops)}
 
 
-def shutdown_of(incident: Incident, episode: Episode) -> ShutdownRequest | None:
+def shutdown_of(data: ClusterData, episode: Episode) -> ShutdownRequest | None:
     """Return the shutdown of the machine, or else of its cluster, with who asked for it."""
     if episode.boot_end and episode.boot_end.request:
         return episode.boot_end.request
     departure = episode.departure
-    starts = timed_between(written_by(incident, episode.node, ("stack-started",)), 0, departure.proof[0].time_us)
+    starts = timed_between(written_by(data, episode.node, ("stack-started",)), 0, departure.proof[0].time_us)
     since_us = max([departure.since_us, *(start.time_us for start in starts[-1:])])
-    if request := shutdown_between(incident, episode.node, since_us, departure.time_us + ROUNDING):
+    if request := shutdown_between(data, episode.node, since_us, departure.time_us + ROUNDING):
         return request
     stop = next((event for event in departure.proof if event.kind in ("stack-stopping", "stack-stopped")), None)
     if stop is None:
         return None
     return with_requester(
-        incident, episode.node, ShutdownRequest(stop.time_us, is_reboot=False, sources=(stop,), of_machine=False)
+        data, episode.node, ShutdownRequest(stop.time_us, is_reboot=False, sources=(stop,), of_machine=False)
     )
 
 
-def lasting_absence(incident: Incident, node: str) -> Fact | None:
+def lasting_absence(data: ClusterData, node: str) -> Fact | None:
     """Return the node's absence that is ongoing at the end of the files."""
-    return next((fact for fact in facts_of_node(incident, node, FactKind.ABSENT)[-1:] if fact.lasts), None)
+    return next((fact for fact in facts_of_node(data, node, FactKind.ABSENT)[-1:] if fact.lasts), None)
 
 
-def fact_of_boot(incident: Incident, boot: Boot) -> Fact:
+def fact_of_boot(data: ClusterData, boot: Boot) -> Fact:
     """Return the fact of a boot."""
     return next(
-        fact for fact in facts_during(incident, (boot.time_us, boot.time_us), FactKind.BOOTED) if fact.node == boot.node
+        fact for fact in facts_during(data, (boot.time_us, boot.time_us), FactKind.BOOTED) if fact.node == boot.node
     )
 
 
-def fact_of_fencing(incident: Incident, fencing: Fencing) -> Fact:
+def fact_of_fencing(data: ClusterData, fencing: Fencing) -> Fact:
     """Return the last result of a fencing: its success, its confirmation, or its failure."""
-    return result_facts(incident)[fencing][-1]
+    return result_facts(data)[fencing][-1]
 
 
-def failure_of_fencing(incident: Incident, fencing: Fencing) -> Fact | None:
+def failure_of_fencing(data: ClusterData, fencing: Fencing) -> Fact | None:
     """Return the fact of the attempts that failed, if any did."""
-    return next((fact for fact in result_facts(incident)[fencing] if fact.kind is FactKind.FENCING_FAILED), None)
+    return next((fact for fact in result_facts(data)[fencing] if fact.kind is FactKind.FENCING_FAILED), None)
 
 
-def fencing_wait_end_us(incident: Incident, fencing: Fencing) -> int | None:
+def fencing_wait_end_us(data: ClusterData, fencing: Fencing) -> int | None:
     """Return when a failed fencing stopped blocking the cluster.  A manual test is over only once a fencing succeeds."""
-    failed = failure_of_fencing(incident, fencing)
+    failed = failure_of_fencing(data, fencing)
     if failed is None or failed.end is None:
         return None
-    has_succeeded = any(fact.node == fencing.node for fact in facts_during(incident, failed.span, FactKind.FENCED))
+    has_succeeded = any(fact.node == fencing.node for fact in facts_during(data, failed.span, FactKind.FENCED))
     return failed.end.time_us if has_succeeded or not fencing.client else None

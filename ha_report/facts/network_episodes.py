@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
@@ -27,49 +27,49 @@ class Silence(NamedTuple):
     fenced: list[Fact]  # the fencings that followed
 
 
-def fact_of_partition(incident: Incident, partition: Partition) -> Fact:
+def fact_of_partition(data: ClusterData, partition: Partition) -> Fact:
     """Return the split; if the files name only one side, the loss of the other."""
-    loss = episodes(incident)[partition.departures[0]].fact
-    return split_facts(incident).get(partition) or loss._replace(how=Onset.LOST.value)
+    loss = episodes(data)[partition.departures[0]].fact
+    return split_facts(data).get(partition) or loss._replace(how=Onset.LOST.value)
 
 
-def links_of_split(incident: Incident, partition: Partition) -> list[Fact]:
+def links_of_split(data: ClusterData, partition: Partition) -> list[Fact]:
     """Return one fact for each link that was down when the cluster split."""
-    down = facts_during(incident, (partition.begin_us, partition.begin_us), FactKind.LINK_DOWN)
+    down = facts_during(data, (partition.begin_us, partition.begin_us), FactKind.LINK_DOWN)
     return [link_facts[0] for link_facts in grouped(down, lambda fact: fact.detail).values()]
 
 
-def is_part_of_departure(incident: Incident, link: Fact) -> bool:
+def is_part_of_departure(data: ClusterData, link: Fact) -> bool:
     """Say whether a link went down as a node left or the cluster split, and had not come back when the others reported that."""
     failure_span = link.span[0], link.time_us or 0
-    splits = facts_during(incident, (failure_span[0], failure_span[1] + CLOCK_SKEW), FactKind.SPLIT)
+    splits = facts_during(data, (failure_span[0], failure_span[1] + CLOCK_SKEW), FactKind.SPLIT)
     if any(not is_after(split, link.span[1]) for split in splits):
         return True
     endpoints = {link.node, *link.others}
     has_unknown_end = not link.others or name_if_known(link.others[0]) is None
     return any(
         (has_unknown_end or episode.node in endpoints) and link.span[1] >= episode.departure.time_us - CLOCK_SKEW
-        for episode in episodes_during(incident, failure_span)
+        for episode in episodes_during(data, failure_span)
     )
 
 
-def last_silences(incident: Incident) -> Iterator[Silence]:
+def last_silences(data: ClusterData) -> Iterator[Silence]:
     """Yield the reports of lost links or tokens that belong to no departure."""
-    if not events_of(incident, "link-lost", "token-lost"):
+    if not events_of(data, "link-lost", "token-lost"):
         return
-    reports = distinct_events(events_of(incident, *_CONNECTIVITY_KINDS))
+    reports = distinct_events(events_of(data, *_CONNECTIVITY_KINDS))
     for node_reports in grouped(reports, lambda event: event.writer).values():
         for report in _unresolved_loss_reports(node_reports):
             time_us = report.time_us
-            if time_us is not None and not _belongs_to_departure(incident, report, time_us):
-                yield Silence(report, facts_during(incident, (time_us, time_us + LONGEST_TOKEN), FactKind.FENCED))
+            if time_us is not None and not _belongs_to_departure(data, report, time_us):
+                yield Silence(report, facts_during(data, (time_us, time_us + LONGEST_TOKEN), FactKind.FENCED))
 
 
-def _belongs_to_departure(incident: Incident, report: Event, time_us: int) -> bool:
+def _belongs_to_departure(data: ClusterData, report: Event, time_us: int) -> bool:
     """Say whether a loss was reported in time, or the files show how the silent node had left."""
-    absence = absence_at(incident, node_names(incident).get(report.value_text), time_us)
+    absence = absence_at(data, node_names(data).get(report.value_text), time_us)
     has_left = absence is not None and absence.onset is not Onset.UNKNOWN
-    return has_left or bool(episodes_during(incident, (time_us, time_us + LONGEST_TOKEN)))
+    return has_left or bool(episodes_during(data, (time_us, time_us + LONGEST_TOKEN)))
 
 
 def _unresolved_loss_reports(events: list[Event]) -> list[Event]:
@@ -85,23 +85,21 @@ def _unresolved_loss_reports(events: list[Event]) -> list[Event]:
     return reports
 
 
-def links_of_node(incident: Incident, node: str | None, time_us: int) -> list[Fact]:
+def links_of_node(data: ClusterData, node: str | None, time_us: int) -> list[Fact]:
     """Return the links of a node that were down when it reported a lost network."""
     return [
-        fact
-        for fact in facts_during(incident, (time_us, time_us), FactKind.LINK_DOWN)
-        if node in (fact.node, *fact.others)
+        fact for fact in facts_during(data, (time_us, time_us), FactKind.LINK_DOWN) if node in (fact.node, *fact.others)
     ]
 
 
-def outages_after_network_loss(incident: Incident, node: str | None, time_us: int) -> list[Fact]:
+def outages_after_network_loss(data: ClusterData, node: str | None, time_us: int) -> list[Fact]:
     """Return the outages that the scheduler began on a node that had reported a lost network."""
     first_us, last_us = time_us - ROUNDING, time_us + ATTRIBUTE_TO_STOP
-    outages = facts_during(incident, (first_us, last_us), FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
+    outages = facts_during(data, (first_us, last_us), FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
     return [fact for fact in outages if fact.node == node and fact.follows is None and first_us <= order_of(fact)]
 
 
-def planned_moves_off(incident: Incident, node: str | None, time_us: int) -> list[Event]:
+def planned_moves_off(data: ClusterData, node: str | None, time_us: int) -> list[Event]:
     """Return the planned moves off a node around its report of a lost network; they can precede the report."""
-    plans = between(events_of(incident, "action-planned"), time_us - CAUSE_TO_SPLIT, time_us + ATTRIBUTE_TO_STOP)
+    plans = between(events_of(data, "action-planned"), time_us - CAUSE_TO_SPLIT, time_us + ATTRIBUTE_TO_STOP)
     return [plan for plan in distinct_events(plans) if plan.operation == "Move" and f"{node} ->" in plan.value_text]

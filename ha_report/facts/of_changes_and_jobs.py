@@ -2,7 +2,7 @@
 
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import BOOT, CONFIGURATION_KINDS, TICKET, Change
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.operations.cron_and_timer_jobs import ScheduledJob, is_recurring_monitor, jobs_before
 from ha_report.facts.model import Fact, FactKind, sorted_with_ids
@@ -12,16 +12,16 @@ from ha_report.history.time_bounds import at, within
 _MAX_MONITORS = 20  # failed monitors; limited, as the log is read again around each
 
 
-@per_incident
-def change_facts(incident: Incident) -> dict[Change, Fact]:
+@per_cluster
+def change_facts(data: ClusterData) -> dict[Change, Fact]:
     """Return the fact of each change; a boot is a fact of its own."""
-    distinct = list(dict.fromkeys(change for change in changes_of(incident) if change.kind != BOOT))
+    distinct = list(dict.fromkeys(change for change in changes_of(data) if change.kind != BOOT))
     return dict(zip(distinct, sorted_with_ids(map(_change_fact, distinct)), strict=True))
 
 
-def all_change_facts(incident: Incident) -> list[Fact]:
+def all_change_facts(data: ClusterData) -> list[Fact]:
     """Return what was changed, in the cluster and on its nodes."""
-    return list(change_facts(incident).values())
+    return list(change_facts(data).values())
 
 
 def _change_fact(change: Change) -> Fact:
@@ -40,13 +40,13 @@ def _change_fact(change: Change) -> Fact:
     )
 
 
-def job_facts(incident: Incident) -> list[Fact]:
+def job_facts(data: ClusterData) -> list[Fact]:
     """Return the jobs that began just before one of the latest failed monitors."""
-    monitors = [failure for failure in failed_facts(incident) if is_recurring_monitor(failure)][-_MAX_MONITORS:]
+    monitors = [failure for failure in failed_facts(data) if is_recurring_monitor(failure)][-_MAX_MONITORS:]
     runs = {
         (failure.node, job.name, job.time_us): job
         for failure in monitors
-        for preceding_jobs in jobs_before(incident, failure)
+        for preceding_jobs in jobs_before(data, failure)
         for job in preceding_jobs
     }
     return sorted_with_ids(_job_fact(node, job) for (node, _, _), job in runs.items())

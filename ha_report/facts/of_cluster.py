@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.changes.tickets_and_dates import ticket_changes
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
@@ -47,9 +47,9 @@ _LINK_DOWN_STATES, _LINK_UP_STATES = ("down", "dead", "faulty"), ("up", "recover
 _NO_QUORUM_VALUES = ("lost", "non-primary")
 
 
-def links_down(incident: Incident) -> list[Fact]:
+def links_down(data: ClusterData) -> list[Fact]:
     """Return when a link between two nodes was down while both were up, merging the reports of its two ends."""
-    one_sided = (fact for fact in _links_by_writer(incident) if not _is_due_to_absence(incident, fact))
+    one_sided = (fact for fact in _links_by_writer(data) if not _is_due_to_absence(data, fact))
     merged: list[Fact] = []
     for link_facts in grouped(one_sided, lambda fact: (frozenset((fact.node, *fact.others)), fact.detail)).values():
         ordered = sorted(link_facts, key=untimed_first)
@@ -57,19 +57,19 @@ def links_down(incident: Incident) -> list[Fact]:
     return sorted_with_ids(merged)
 
 
-def _links_by_writer(incident: Incident) -> Iterator[Fact]:
+def _links_by_writer(data: ClusterData) -> Iterator[Fact]:
     """Yield each period in which one node saw a link down; after a restart of its corosync, the end is unknown."""
     down: dict[str | None, dict[tuple[str | None, str], Fact]] = {}
-    for event in events_of(incident, "link-state", "link-joined", "stack-started"):
+    for event in events_of(data, "link-state", "link-joined", "stack-started"):
         down_links = down.setdefault(event.writer, {})
         if event.kind == "stack-started":
             if "Pacemaker" not in event.text:
                 yield from (fact._replace(end=Bounds(fact.time_us, None)) for fact in down.pop(event.writer).values())
-        elif (link := _link_of(incident, event)) and event.value_text.lower() in _LINK_DOWN_STATES:
+        elif (link := _link_of(data, event)) and event.value_text.lower() in _LINK_DOWN_STATES:
             peers = (link[0],) if link[0] else ()
             fact = Fact(
                 FactKind.LINK_DOWN,
-                _link_change_bounds(incident, event),
+                _link_change_bounds(data, event),
                 None,
                 node=event.writer,
                 others=peers,
@@ -80,28 +80,28 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
             link in down_links and link and (event.kind == "link-joined" or event.value_text.lower() in _LINK_UP_STATES)
         ):
             fact = down_links.pop(link)
-            end = _link_change_bounds(incident, event)
+            end = _link_change_bounds(data, event)
             yield fact._replace(
                 end=within(last_of(end.earliest_us, fact.begin.latest_us), end.latest_us),
                 sources=distinct_sources(*fact.sources, event),
             )
-    yield from (_end_if_peer_rejoined(incident, fact) for down_links in down.values() for fact in down_links.values())
+    yield from (_end_if_peer_rejoined(data, fact) for down_links in down.values() for fact in down_links.values())
 
 
-def _end_if_peer_rejoined(incident: Incident, fact: Fact) -> Fact:
+def _end_if_peer_rejoined(data: ClusterData, fact: Fact) -> Fact:
     """Give a link that was never reported up an unknown end, if its peer has joined since."""
-    joined_us = last_of(*(time_us for peer in fact.others for time_us in join_times(incident, peer)[-1:]))
+    joined_us = last_of(*(time_us for peer in fact.others for time_us in join_times(data, peer)[-1:]))
     if fact.time_us and is_later(joined_us, fact.time_us):
         return fact._replace(end=Bounds(fact.time_us, None))
     return fact
 
 
-def _link_of(incident: Incident, event: Event) -> tuple[str | None, str] | None:
+def _link_of(data: ClusterData, event: Event) -> tuple[str | None, str] | None:
     """Return the node at the other end, if the link has only one, and the number or name of the link."""
     if event.kind == "link-joined" and event.reason and event.value:
-        return node_names(incident).get(event.reason) or label_for_node_id(event.reason), event.value
+        return node_names(data).get(event.reason) or label_for_node_id(event.reason), event.value
     if match := _KNET_LINK.search(event.text):
-        return node_names(incident).get(match["host"]) or label_for_node_id(match["host"]), match["link"]
+        return node_names(data).get(match["host"]) or label_for_node_id(match["host"]), match["link"]
     if "network interface" in event.text or event.reason is None:
         return None
     is_ring = event.value in ("FAULTY", "recovered")
@@ -110,19 +110,19 @@ def _link_of(incident: Incident, event: Event) -> tuple[str | None, str] | None:
     return (event.node, event.reason) if event.node != event.writer else None
 
 
-def _link_change_bounds(incident: Incident, event: Event) -> Bounds:
+def _link_change_bounds(data: ClusterData, event: Event) -> Bounds:
     """Return when a link changed: corosync and Heartbeat take at most their timeout to notice."""
-    timeout = token_timeout(incident, event.writer)
+    timeout = token_timeout(data, event.writer)
     delay_us = round(timeout.length_ms * MILLISECOND) + CLOCK_SKEW if timeout else LINK_DETECTION_TIME
     return Bounds(event.time_us and event.time_us - delay_us, event.time_us)
 
 
-def _is_due_to_absence(incident: Incident, fact: Fact) -> bool:
+def _is_due_to_absence(data: ClusterData, fact: Fact) -> bool:
     """Say whether a link went down because a node at one of its ends did."""
     if not fact.time_us:
         return False
     for node in (fact.node, *fact.others):
-        absence = absence_at(incident, node, fact.time_us)
+        absence = absence_at(data, node, fact.time_us)
         if absence is None:
             continue
         has_halted = absence.halt.latest_us and not is_later(absence.halt.earliest_us, fact.time_us)
@@ -151,13 +151,13 @@ def _merge_link_reports(run: list[Fact]) -> Fact:
     return run[0]._replace(end=end, sources=distinct_sources(*(source for fact in run for source in fact.sources)))
 
 
-@per_incident
-def split_facts(incident: Incident) -> dict[Partition | None, Fact]:
+@per_cluster
+def split_facts(data: ClusterData) -> dict[Partition | None, Fact]:
     """Return the fact of each partition; None stands for one that only the nodes' last outputs show."""
     by_partition: dict[Partition | None, Fact] = {
-        partition: _split_fact(incident, partition) for partition in partitions(incident) if len(partition.sides) > 1
+        partition: _split_fact(data, partition) for partition in partitions(data) if len(partition.sides) > 1
     }
-    sides, status = members_of(incident).sides, last_status(incident)
+    sides, status = members_of(data).sides, last_status(data)
     if sides and not any(fact.lasts for fact in by_partition.values()):
         begin = Bounds(None, status.time_us if status else None)
         by_partition[None] = Fact(
@@ -166,19 +166,19 @@ def split_facts(incident: Incident) -> dict[Partition | None, Fact]:
     return with_ids_by_key(by_partition)
 
 
-def splits(incident: Incident) -> list[Fact]:
+def splits(data: ClusterData) -> list[Fact]:
     """Return when running nodes did not see each other."""
-    return list(split_facts(incident).values())
+    return list(split_facts(data).values())
 
 
-def _split_fact(incident: Incident, partition: Partition) -> Fact:
+def _split_fact(data: ClusterData, partition: Partition) -> Fact:
     """Return a split.  It ends when its sides meet again, or when only one of them still runs."""
-    earliest_us = first_of(*(in_ring_until(incident, departure) for departure in partition.departures))
-    begin = within(earliest_us, min(silent_since(incident, departure) for departure in partition.departures))
+    earliest_us = first_of(*(in_ring_until(data, departure) for departure in partition.departures))
+    begin = within(earliest_us, min(silent_since(data, departure) for departure in partition.departures))
     ends = [at(partition.end_us)] if partition.end_us else []
     if len(partition.sides) == 2:  # noqa: PLR2004 - with more sides, two are left when one is gone
-        ends += filter(None, (_side_down_time(incident, side, partition.begin_us) for side in partition.sides))
-    end = first_bounds(ends) or _reunion_by_status(incident, partition)
+        ends += filter(None, (_side_down_time(data, side, partition.begin_us) for side in partition.sides))
+    end = first_bounds(ends) or _reunion_by_status(data, partition)
     return Fact(
         FactKind.SPLIT,
         begin,
@@ -188,14 +188,14 @@ def _split_fact(incident: Incident, partition: Partition) -> Fact:
     )
 
 
-def reunion_us(incident: Incident, partition: Partition) -> int | None:
+def reunion_us(data: ClusterData, partition: Partition) -> int | None:
     """Return by when the sides of a split had met again, by the logs or else by the last status."""
-    return partition.end_us or (_reunion_by_status(incident, partition) or Bounds()).latest_us
+    return partition.end_us or (_reunion_by_status(data, partition) or Bounds()).latest_us
 
 
-def _reunion_by_status(incident: Incident, partition: Partition) -> Bounds | None:
+def _reunion_by_status(data: ClusterData, partition: Partition) -> Bounds | None:
     """Return by when a split was over, if the last output of crm_mon is later and has all its nodes as members."""
-    status = last_status(incident)
+    status = last_status(data)
     if status is None or status.is_cib or not is_after(status, partition.begin_us + LOSS_REPORTED):
         return None
     states = (status.node_states.get(node, "") for side in partition.sides for node in side)
@@ -204,9 +204,9 @@ def _reunion_by_status(incident: Incident, partition: Partition) -> Bounds | Non
     return Bounds(partition.begin_us, status.order_us)
 
 
-def _side_down_time(incident: Incident, side: tuple[str, ...], since_us: int) -> Bounds | None:
+def _side_down_time(data: ClusterData, side: tuple[str, ...], since_us: int) -> Bounds | None:
     """Return when the last node of a side went down after a time; None if one never did."""
-    halts = [_next_halt(incident, node, since_us) for node in side]
+    halts = [_next_halt(data, node, since_us) for node in side]
     known_halts = [halt for halt in halts if halt]
     if len(known_halts) < len(halts):
         return None
@@ -215,17 +215,17 @@ def _side_down_time(incident: Incident, side: tuple[str, ...], since_us: int) ->
     )
 
 
-def _next_halt(incident: Incident, node: str, since_us: int) -> Bounds | None:
+def _next_halt(data: ClusterData, node: str, since_us: int) -> Bounds | None:
     """Return when the cluster on a node next stopped running, from a time on."""
-    for absence in absences_of(incident, node):
+    for absence in absences_of(data, node):
         halt = absence.begin if absence.onset in (Onset.REQUEST, Onset.LEFT) else absence.halt
         if is_same_or_later(halt.latest_us, since_us):
             return within(last_of(halt.earliest_us, since_us), halt.latest_us)
     return None
 
 
-@per_incident
-def quorum_loss_facts(incident: Incident) -> list[Fact]:
+@per_cluster
+def quorum_loss_facts(data: ClusterData) -> list[Fact]:
     """Return the periods without quorum, except the wait for it after a node's start.
 
     Nodes that lost quorum together share one fact.
@@ -233,8 +233,8 @@ def quorum_loss_facts(incident: Incident) -> list[Fact]:
     losses = sorted(
         (
             fact
-            for node, events in _quorum_events_by_node(incident).items()
-            for fact in _quorum_losses_of(incident, node, events)
+            for node, events in _quorum_events_by_node(data).items()
+            for fact in _quorum_losses_of(data, node, events)
         ),
         key=untimed_first,
     )
@@ -242,7 +242,7 @@ def quorum_loss_facts(incident: Incident) -> list[Fact]:
         run[0]._replace(others=tuple(sorted(node for loss in run for node in loss.others)))
         for run in in_runs(losses, _is_same_loss)
     ]
-    status = last_status(incident)
+    status = last_status(data)
     is_covered = status and any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in facts)
     if status and status.snapshot.cluster.quorum is False and not is_covered:
         nodes = tuple(node for node, state in status.node_states.items() if state.startswith(ACTIVE_NODE_STATES))
@@ -255,19 +255,19 @@ def quorum_loss_facts(incident: Incident) -> list[Fact]:
                 sources=(status.source,),
             )
         )
-    return sorted_with_ids(fact._replace(follows=_causing_absence_id(incident, fact)) for fact in facts)
+    return sorted_with_ids(fact._replace(follows=_causing_absence_id(data, fact)) for fact in facts)
 
 
-def _quorum_events_by_node(incident: Incident) -> dict[str | None, list[Event]]:
-    return grouped(events_of(incident, "quorum"), lambda event: event.writer)
+def _quorum_events_by_node(data: ClusterData) -> dict[str | None, list[Event]]:
+    return grouped(events_of(data, "quorum"), lambda event: event.writer)
 
 
-def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event]) -> Iterator[Fact]:
+def _quorum_losses_of(data: ClusterData, node: str | None, events: list[Event]) -> Iterator[Fact]:
     observations = [
         SwitchObservation(event.value in _NO_QUORUM_VALUES, at(event.time_us), Source(event.file, event.line))
         for event in events
     ]
-    status = last_status(incident)
+    status = last_status(data)
     if (
         status
         and status.snapshot.cluster.quorum
@@ -279,9 +279,9 @@ def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event])
     for period in switched_on_periods(observations):
         lost_us, end = period.begin.time_us, period.end
         if node and lost_us:
-            if end and _is_starting(incident, node, lost_us):
+            if end and _is_starting(data, node, lost_us):
                 continue
-            halt = _next_halt(incident, node, lost_us)
+            halt = _next_halt(data, node, lost_us)
             if halt and (end is None or time_or_end(halt) < (end.latest_us or END_OF_TIME)):
                 end = halt
         # Ignore a loss that lasted only while a new membership formed.
@@ -290,9 +290,9 @@ def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event])
             yield Fact(FactKind.NO_QUORUM, period.begin, end, others=nodes, sources=period.sources)
 
 
-def _is_starting(incident: Incident, node: str, time_us: int) -> bool:
+def _is_starting(data: ClusterData, node: str, time_us: int) -> bool:
     """Say whether a node has just started its cluster, and has not had quorum since."""
-    recent = logged_by(incident, node, time_us - NEW_MEMBERSHIP, time_us, "stack-started", "quorum")
+    recent = logged_by(data, node, time_us - NEW_MEMBERSHIP, time_us, "stack-started", "quorum")
     return bool(recent) and {event.kind for event in recent if event.value not in _NO_QUORUM_VALUES} == {
         "stack-started"
     }
@@ -307,30 +307,30 @@ def _is_same_loss(run: list[Fact], fact: Fact) -> bool:
     return first.end.is_near(fact.end, ONE_MOMENT)
 
 
-def _causing_absence_id(incident: Incident, fact: Fact) -> str | None:
+def _causing_absence_id(data: ClusterData, fact: Fact) -> str | None:
     """Return the id of the absence that had begun last when quorum was lost, and still lasted."""
     time_us = (fact.time_us or END_OF_TIME) + CLOCK_SKEW
     ongoing = (
         absence
-        for absence in reversed(all_absence_facts(incident))
+        for absence in reversed(all_absence_facts(data))
         if not is_after(absence, time_us) and time_us <= absence.span[1] + CLOCK_SKEW
     )
     return next((absence.id for absence in ongoing), None)
 
 
-def tickets(incident: Incident) -> list[Fact]:
+def tickets(data: ClusterData) -> list[Fact]:
     """Return when the cluster held a ticket."""
     by_ticket: dict[str, list[SwitchObservation]] = {}
-    for change in ticket_changes(incident):
+    for change in ticket_changes(data):
         if change.name == "granted":
             by_ticket.setdefault(change.subject, []).append(switch_in_change(change, is_on=change.after == "true"))
     last = next(
-        (snapshot for snapshot in reversed(incident.snapshots) if snapshot.tickets and not snapshot.input_name), None
+        (snapshot for snapshot in reversed(data.snapshots) if snapshot.tickets and not snapshot.input_name), None
     )
     if last:
         for ticket in last.tickets:
             by_ticket.setdefault(ticket.name, []).append(
-                switch_in_status(incident.window_us[1], ticket.source, is_on=ticket.is_granted)
+                switch_in_status(data.window_us[1], ticket.source, is_on=ticket.is_granted)
             )
     return sorted_with_ids(
         Fact(FactKind.TICKET, period.begin, period.end, detail=name, sources=period.sources)

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import distinct_events, events_of, has_time, logged_by, time_or_end
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
@@ -33,31 +33,28 @@ class FencingNotice(NamedTuple):
     activity: Event | None  # the node took part in its own fencing, and its cluster has not restarted since
 
 
-def dead_daemons(incident: Incident) -> list[Fact]:
+def dead_daemons(data: ClusterData) -> list[Fact]:
     """Return when daemons died, and when corosync was stopped while Pacemaker was running."""
-    return list(death_facts(incident).values())
+    return list(death_facts(data).values())
 
 
-@per_incident
-def death_facts(incident: Incident) -> dict[Event, Fact]:
+@per_cluster
+def death_facts(data: ClusterData) -> dict[Event, Fact]:
     """Return the fact for each event of `daemon_deaths` and `corosync_stops_under_pacemaker`."""
-    died = {
-        event: _death_fact(event)._replace(occurrences=_death_count(incident, event))
-        for event in daemon_deaths(incident)
-    }
+    died = {event: _death_fact(event)._replace(occurrences=_death_count(data, event)) for event in daemon_deaths(data)}
     stopped = {
         event: _death_fact(event)._replace(how="stopped", detail=COROSYNC, reason=None)
-        for event in corosync_stops_under_pacemaker(incident)
+        for event in corosync_stops_under_pacemaker(data)
     }
     return with_ids_by_key(died | stopped)
 
 
-def _death_count(incident: Incident, death: Event) -> int:
+def _death_count(data: ClusterData, death: Event) -> int:
     """Return how many deaths an event stands for: a daemon that fails at once is restarted many times a second."""
     if death.kind != "daemon-respawned":
         return 1
     time_us = time_or_end(death)
-    restarts = logged_by(incident, death.writer, time_us, time_us + ROUNDING, death.kind)
+    restarts = logged_by(data, death.writer, time_us, time_us + ROUNDING, death.kind)
     return sum((restart.file, restart.value) == (death.file, death.value) for restart in restarts) or 1
 
 
@@ -78,62 +75,62 @@ def _death_fact(event: Event) -> Fact:
     )
 
 
-def corosync_stop_before(incident: Incident, failure: Failure) -> Fact | None:
+def corosync_stop_before(data: ClusterData, failure: Failure) -> Fact | None:
     """Return the stop of corosync under Pacemaker shortly before a failure, unless the node booted in between."""
     failed_us = failure.time_us
     if failed_us is None:
         return None
-    for fact in reversed(death_facts(incident).values()):
+    for fact in reversed(death_facts(data).values()):
         if (
             fact.how == "stopped"
             and fact.node == failure.node
             and 0 <= failed_us - order_of(fact) <= CONSEQUENCE_REPORTED
         ):
-            boot = next_boot(incident, fact.node, order_of(fact)) if fact.node else None
+            boot = next_boot(data, fact.node, order_of(fact)) if fact.node else None
             return None if boot and boot.time_us < failed_us else fact
     return None
 
 
-def fencing_notifications(incident: Incident) -> list[Fact]:
+def fencing_notifications(data: ClusterData) -> list[Fact]:
     """Return when running nodes were notified of their own fencing."""
-    return list(notice_facts(incident).values())
+    return list(notice_facts(data).values())
 
 
-@per_incident
-def notice_facts(incident: Incident) -> dict[FencingNotice, Fact]:
+@per_cluster
+def notice_facts(data: ClusterData) -> dict[FencingNotice, Fact]:
     """Return the fact for each such notice."""
-    notices = (_build_notice(incident, line) for line in distinct_events(events_of(incident, "fencing-of-itself")))
-    return with_ids_by_key({notice: _notice_fact(incident, notice) for notice in notices})
+    notices = (_build_notice(data, line) for line in distinct_events(events_of(data, "fencing-of-itself")))
+    return with_ids_by_key({notice: _notice_fact(data, notice) for notice in notices})
 
 
-def _build_notice(incident: Incident, line: Event) -> FencingNotice:
+def _build_notice(data: ClusterData, line: Event) -> FencingNotice:
     if not has_time(line):
         return FencingNotice(line, fencing=None, boot=None, activity=None)
     time_us = line.time_us
-    recent = fencings_while_away(incident, time_us - MAX_FENCING_RETRY_GAP, time_us)
+    recent = fencings_while_away(data, time_us - MAX_FENCING_RETRY_GAP, time_us)
     node_fencings = (fencing for fencing in recent if fencing.node == line.writer)
     fencing = min(node_fencings, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
-    boot = _boot_after(incident, fencing) if fencing else None
+    boot = _boot_after(data, fencing) if fencing else None
     if boot and boot.time_us < time_us:
         return FencingNotice(line, fencing, boot, None)
-    return FencingNotice(line, fencing, None, _last_fencing_activity(incident, line))
+    return FencingNotice(line, fencing, None, _last_fencing_activity(data, line))
 
 
-def _boot_after(incident: Incident, fencing: Fencing) -> Boot | None:
+def _boot_after(data: ClusterData, fencing: Fencing) -> Boot | None:
     """Return the boot that a fencing caused.  It can be earlier than the fencing's result."""
     since_us = fencing.request.time_us if fencing.request else fencing.begin_us - POWER_CYCLE
-    return next_boot(incident, fencing.node, since_us)
+    return next_boot(data, fencing.node, since_us)
 
 
-def _last_fencing_activity(incident: Incident, notice: TimedEvent) -> Event | None:
-    earlier = logged_by(incident, notice.writer, 0, notice.time_us, "stack-started", *_FENCING_ACTIVITY)
+def _last_fencing_activity(data: ClusterData, notice: TimedEvent) -> Event | None:
+    earlier = logged_by(data, notice.writer, 0, notice.time_us, "stack-started", *_FENCING_ACTIVITY)
     last = next(
         (event for event in reversed(earlier) if event.kind == "stack-started" or event.node == notice.writer), None
     )
     return last if notice.writer and last and last.kind in _FENCING_ACTIVITY else None
 
 
-def _notice_fact(incident: Incident, notice: FencingNotice) -> Fact:
+def _notice_fact(data: ClusterData, notice: FencingNotice) -> Fact:
     line, how = notice.line, None
     if notice.boot:
         how = "after boot"
@@ -145,6 +142,6 @@ def _notice_fact(incident: Incident, notice: FencingNotice) -> Fact:
         at(line.time_us),
         node=line.writer,
         how=how,
-        follows=result_facts(incident)[notice.fencing][-1].id if notice.fencing else None,
+        follows=result_facts(data)[notice.fencing][-1].id if notice.fencing else None,
         sources=distinct_sources(line),
     )

@@ -4,7 +4,7 @@ from bisect import bisect_left
 from collections.abc import Iterator
 
 from ha_report.cluster.changes.earlier_settings import meta_at, resource_at, was_fencing_off
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import migration_threshold_of, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped, in_runs
@@ -36,16 +36,16 @@ _CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")
 _ONSETS_KEEPING_HISTORY = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may come back without a restart
 
 
-@per_incident
-def failed_facts(incident: Incident) -> dict[Failure, Fact]:
+@per_cluster
+def failed_facts(data: ClusterData) -> dict[Failure, Fact]:
     """Return the fact of each failure."""
-    ordered = sorted(failures(incident), key=lambda failure: failure.time_us or END_OF_TIME)
+    ordered = sorted(failures(data), key=lambda failure: failure.time_us or END_OF_TIME)
     return dict(zip(ordered, sorted_with_ids(map(_failure_fact, ordered)), strict=True))
 
 
-def all_failure_facts(incident: Incident) -> list[Fact]:
+def all_failure_facts(data: ClusterData) -> list[Fact]:
     """Return the failed operations; identical failures in a row are one fact."""
-    return list(failed_facts(incident).values())
+    return list(failed_facts(data).values())
 
 
 def _how_it_failed(failure: Failure) -> str:
@@ -76,33 +76,33 @@ def _failure_fact(failure: Failure) -> Fact:
     )
 
 
-def last_failure(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Fact | None:
+def last_failure(data: ClusterData, resource: str, node: str | None, time_us: int | None) -> Fact | None:
     """Return the failure of a resource on a node that happened last up to a time."""
-    runs = _failure_times(incident, resource, node)
+    runs = _failure_times(data, resource, node)
     index = len(runs)
     if time_us is not None:
         index = bisect_left(runs, time_us + CLOCK_SKEW, key=lambda run: run[0])
-    return failed_facts(incident)[runs[index - 1][1]] if index else None
+    return failed_facts(data)[runs[index - 1][1]] if index else None
 
 
-@per_incident
-def _failure_times(incident: Incident, resource: str, node: str | None) -> list[tuple[int, Failure]]:
+@per_cluster
+def _failure_times(data: ClusterData, resource: str, node: str | None) -> list[tuple[int, Failure]]:
     """Return each time at which a resource failed on a node; a failure without a time counts as the oldest."""
     runs = (
         (microseconds(run.time) if run.time else 0, failure)
-        for failure in failures_at(incident, resource, node)
+        for failure in failures_at(data, resource, node)
         for run in failure.operations
     )
     return sorted(runs, key=lambda run: run[0])
 
 
-def clean_ups(incident: Incident) -> list[Fact]:
+def clean_ups(data: ClusterData) -> list[Fact]:
     """Return when the records of a resource on a node were erased on request."""
-    events = (event for event in distinct_events(events_of(incident, "resource-cleaned")) if _is_about_resource(event))
+    events = (event for event in distinct_events(events_of(data, "resource-cleaned")) if _is_about_resource(event))
     facts = []
     for (resource, node), clean_up_events in grouped(events, _cleaned_resource_and_node).items():
         for first, *_ in in_runs(clean_up_events, lambda run, event: follows_within(run[0], event, ONE_MOMENT)):
-            failure = last_failure(incident, resource, node, first.time_us and first.time_us - CLOCK_SKEW)
+            failure = last_failure(data, resource, node, first.time_us and first.time_us - CLOCK_SKEW)
             time = at(first.time_us)
             facts.append(
                 Fact(
@@ -126,53 +126,53 @@ def _cleaned_resource_and_node(event: Event) -> _ResourceAndNode:
     return event.base_resource, event.writer or event.node or ""
 
 
-def failures_with_on_fail(incident: Incident, on_fail: str) -> Iterator[tuple[Fact, Bounds | None]]:
+def failures_with_on_fail(data: ClusterData, on_fail: str) -> Iterator[tuple[Fact, Bounds | None]]:
     """Yield the failures of operations with this on-fail, each with the time at which its record was erased."""
-    for failure, fact in failed_facts(incident).items():
-        if failure.node and failure.has_result and _on_fail(incident, failure) == on_fail:
+    for failure, fact in failed_facts(data).items():
+        if failure.node and failure.has_result and _on_fail(data, failure) == on_fail:
             cleaned_us = None
             for run in failure.operations:
                 time_us = microseconds(run.time) if run.time else None
                 if cleaned_us is None or is_same_or_later(time_us, cleaned_us):
-                    end = _end_of_record(incident, failure, failure.node, time_us)
+                    end = _end_of_record(data, failure, failure.node, time_us)
                     cleaned_us = (end and end.latest_us) or END_OF_TIME
                     yield fact._replace(begin=at(time_us)), end
 
 
-def _on_fail(incident: Incident, failure: Failure) -> str | None:
+def _on_fail(data: ClusterData, failure: Failure) -> str | None:
     """Return the on-fail of a failed operation.  Without fencing, the default for a stop is "block"."""
-    resource, interval_ms = resource_at(incident, failure.resource, failure.time_us), failure.first.interval_ms
+    resource, interval_ms = resource_at(data, failure.resource, failure.time_us), failure.first.interval_ms
     if failure.is_probe:
         return None
     operations = []
     if resource:
         operations = [operation for operation in resource.operations if operation.name == failure.operation]
     settings = {operation.on_fail for operation in operations if interval_ms in (None, operation.interval_ms or 0)}
-    if failure.operation == "stop" and settings <= {None} and was_fencing_off(incident, failure.time_us):
+    if failure.operation == "stop" and settings <= {None} and was_fencing_off(data, failure.time_us):
         return "block"
     return settings.pop() if len(settings) == 1 else None
 
 
-def _end_of_record(incident: Incident, failure: Failure, node: str, time_us: int | None) -> Bounds | None:
+def _end_of_record(data: ClusterData, failure: Failure, node: str, time_us: int | None) -> Bounds | None:
     """Return when the cluster erased its record of a failure; None if it has not."""
-    ends = _erasures(incident, failure.resource, node)
+    ends = _erasures(data, failure.resource, node)
     index = bisect_left(ends, time_us or END_OF_TIME, key=lambda observation: observation.time.latest_us or END_OF_TIME)
     if index < len(ends):
         return within(last_of(ends[index].time.earliest_us, time_us), ends[index].time.latest_us)
-    if not is_cleaned_up(incident, failure):
+    if not is_cleaned_up(data, failure):
         return None
-    return within(time_us, incident.window_us[1])
+    return within(time_us, data.window_us[1])
 
 
-@per_incident
-def _erasures(incident: Incident, resource: str, node: str) -> list[SwitchObservation]:
+@per_cluster
+def _erasures(data: ClusterData, resource: str, node: str) -> list[SwitchObservation]:
     """Return in order what erased the failures of a resource on a node: a clean-up, their expiry, or the node's restart."""
     erasures = [
         SwitchObservation(is_on=False, time=at(event.time_us), source=Source(event.file, event.line))
-        for event in _fail_count_events(incident).get((resource, node), ())
+        for event in _fail_count_events(data).get((resource, node), ())
         if event.kind == "resource-cleaned" or (event.kind == "fail-count" and event.value in _CLEARED_COUNT_VALUES)
     ]
-    for absence in absences_of(incident, node):
+    for absence in absences_of(data, node):
         if absence.onset not in _ONSETS_KEEPING_HISTORY or absence.fenced or absence.boots:
             latest_us = (
                 first_of(absence.fenced and absence.fenced.end_us, absence.end and absence.end.latest_us)
@@ -186,20 +186,20 @@ def _erasures(incident: Incident, resource: str, node: str) -> list[SwitchObserv
     return sorted(erasures, key=lambda observation: observation.time.latest_us or END_OF_TIME)
 
 
-@per_incident
-def _fail_count_events(incident: Incident) -> dict[_ResourceAndNode, list[Event]]:
+@per_cluster
+def _fail_count_events(data: ClusterData) -> dict[_ResourceAndNode, list[Event]]:
     """Return fail counts, bans and clean-ups by resource and node; a clone's lines go to its failed members."""
     kinds = ("fail-count", "resource-cleaned", "banned-by-failures", "restart-prevented")
     by_key: dict[_ResourceAndNode, list[Event]] = {}
-    for event in filter(_is_about_resource, events_of(incident, *kinds)):
+    for event in filter(_is_about_resource, events_of(data, *kinds)):
         name, node = event.base_resource, event.node
         if event.kind == "resource-cleaned":
             name, node = _cleaned_resource_and_node(event)
-        members = primitives_in(incident, name)
-        if members == [name] and event.kind == "banned-by-failures" and not failures_at(incident, name, node):
-            members = _failed_primitive_of_clone(incident, name, node) or members
+        members = primitives_in(data, name)
+        if members == [name] and event.kind == "banned-by-failures" and not failures_at(data, name, node):
+            members = _failed_primitive_of_clone(data, name, node) or members
         if len(members) > 1:
-            members = [primitive for primitive in members if failures_at(incident, primitive, node)]
+            members = [primitive for primitive in members if failures_at(data, primitive, node)]
         if node is None or event.value == "anywhere":
             node = ANY_NODE
         for member in members:
@@ -207,26 +207,26 @@ def _fail_count_events(incident: Incident) -> dict[_ResourceAndNode, list[Event]
     return by_key
 
 
-@per_incident
-def _failed_primitive_of_clone(incident: Incident, clone: str, node: str | None) -> list[str]:
+@per_cluster
+def _failed_primitive_of_clone(data: ClusterData, clone: str, node: str | None) -> list[str]:
     """Return the failed primitive of a clone whose configuration is unknown.
 
     pcs and crm name a clone after its primitive.
     """
-    failed = {failure.resource for failure in failures(incident) if failure.node == node}
+    failed = {failure.resource for failure in failures(data) if failure.node == node}
     names = [clone.removesuffix("-clone"), clone.removesuffix("-master")]
     if clone.startswith(_CLONE_PREFIXES):
         names.append(clone[3:])
     return [name for name in names if name in failed][:1]
 
 
-def bans_by_failures(incident: Incident) -> Iterator[Fact]:
+def bans_by_failures(data: ClusterData) -> Iterator[Fact]:
     """Yield when failures kept a resource off a node, or off all nodes."""
-    counts = grouped(incident.fail_counts, lambda count: (base_name(count.resource), count.node))
-    for resource, node in dict.fromkeys([*_fail_count_events(incident), *counts]):
-        for ban in _ban_periods(incident, resource, node, counts.get((resource, node), [])):
-            failed_node = node or _node_with_fatal_error(incident, resource)
-            failure = last_failure(incident, resource, failed_node, ban.begin.latest_us)
+    counts = grouped(data.fail_counts, lambda count: (base_name(count.resource), count.node))
+    for resource, node in dict.fromkeys([*_fail_count_events(data), *counts]):
+        for ban in _ban_periods(data, resource, node, counts.get((resource, node), [])):
+            failed_node = node or _node_with_fatal_error(data, resource)
+            failure = last_failure(data, resource, failed_node, ban.begin.latest_us)
             begin = ban.begin
             if begin.earliest_us is None and failure and failure.occurrences == 1:
                 begin = within(failure.time_us, begin.latest_us)
@@ -238,46 +238,46 @@ def bans_by_failures(incident: Incident) -> Iterator[Fact]:
                 node or None,
                 how=ban.how,
                 follows=failure and failure.id,
-                sources=distinct_sources(_scheduler_ban_event(incident, (resource, node), ban), *ban.sources),
+                sources=distinct_sources(_scheduler_ban_event(data, (resource, node), ban), *ban.sources),
             )
 
 
-def _scheduler_ban_event(incident: Incident, key: _ResourceAndNode, ban: SwitchedOnPeriod) -> Event | None:
+def _scheduler_ban_event(data: ClusterData, key: _ResourceAndNode, ban: SwitchedOnPeriod) -> Event | None:
     """Return the scheduler's line about a ban that has just begun: it says more than the fail count."""
     time_us = ban.begin.latest_us
     if time_us is None:
         return None
-    near = between(_fail_count_events(incident).get(key, []), time_us - ROUNDING, time_us + ONE_MOMENT)
+    near = between(_fail_count_events(data).get(key, []), time_us - ROUNDING, time_us + ONE_MOMENT)
     return next((event for event in near if event.kind == "banned-by-failures"), None)
 
 
-def _node_with_fatal_error(incident: Incident, resource: str) -> str | None:
+def _node_with_fatal_error(data: ClusterData, resource: str) -> str | None:
     fatal = (
-        failure for failure in failures(incident) if failure.resource == resource and failure.rc == OcfRc.NOT_CONFIGURED
+        failure for failure in failures(data) if failure.resource == resource and failure.rc == OcfRc.NOT_CONFIGURED
     )
     return next((failure.node for failure in fatal), None)
 
 
-def _ban_periods(incident: Incident, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:
-    events = _fail_count_events(incident).get((resource, node), [])
-    threshold = _migration_threshold(incident, resource, counts)
-    observations = list(_bans_from_fail_counts(incident, resource, events, threshold))
+def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:
+    events = _fail_count_events(data).get((resource, node), [])
+    threshold = _migration_threshold(data, resource, counts)
+    observations = list(_bans_from_fail_counts(data, resource, events, threshold))
     if not observations or threshold is None:  # fail counts are preferred: the scheduler can repeat a stale ban
         observations += _bans_from_scheduler(events)
     error = "hard error" if node else "fatal error"
     observations += (_ban_observation(event, error) for event in events if event.kind == "restart-prevented")
-    status, failed_on = last_status(incident), node or _node_with_fatal_error(incident, resource) or ""
+    status, failed_on = last_status(data), node or _node_with_fatal_error(data, resource) or ""
     if status and any(_reaches_threshold(count, threshold) for count in counts):
         observations.append(
             switch_in_status(status.time_us and status.order_us, status.source, is_on=True, how="failures")
         )
     if not any(observation.is_on for observation in observations):
         return []
-    observations += _erasures(incident, resource, failed_on)
-    observations += _start_observations(incident, resource, node)
-    node_failures = failures_at(incident, resource, failed_on)
-    if node_failures and all(is_cleaned_up(incident, failure) for failure in node_failures):
-        observations.append(switch_in_status(incident.window_us[1], None, is_on=False))
+    observations += _erasures(data, resource, failed_on)
+    observations += _start_observations(data, resource, node)
+    node_failures = failures_at(data, resource, failed_on)
+    if node_failures and all(is_cleaned_up(data, failure) for failure in node_failures):
+        observations.append(switch_in_status(data.window_us[1], None, is_on=False))
     return [run[0]._replace(end=run[-1].end) for run in in_runs(switched_on_periods(observations), _is_renewed_at_once)]
 
 
@@ -305,10 +305,10 @@ def _bans_from_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
             yield _ban_observation(event, "failures")
 
 
-def _migration_threshold(incident: Incident, resource: str, counts: list[FailCount]) -> int | None:
+def _migration_threshold(data: ClusterData, resource: str, counts: list[FailCount]) -> int | None:
     """Return the migration-threshold, where 0 means none; None if neither a configuration nor a status shows it."""
     in_status = next((count.threshold for count in counts if count.threshold), None)
-    text = in_status or migration_threshold_of(incident, resource)
+    text = in_status or migration_threshold_of(data, resource)
     return None if text is None else _parse_count(text)
 
 
@@ -322,34 +322,34 @@ def _reaches_threshold(count: FailCount, threshold: int | None) -> bool:
     return threshold != 0 and _parse_count(count.value) >= (threshold or INFINITY)
 
 
-def _threshold_at(incident: Incident, resource: str, time_us: int | None, latest: int | None) -> int | None:
+def _threshold_at(data: ClusterData, resource: str, time_us: int | None, latest: int | None) -> int | None:
     """Return the migration-threshold at a time; None if it was set later, and its earlier value is not known."""
-    if not changes_of_setting(incident, "meta migration-threshold", "rsc_defaults migration-threshold"):
+    if not changes_of_setting(data, "meta migration-threshold", "rsc_defaults migration-threshold"):
         return latest
-    then = meta_at(incident, resource, "migration-threshold", time_us)
-    if then == meta_at(incident, resource, "migration-threshold", None):
+    then = meta_at(data, resource, "migration-threshold", time_us)
+    if then == meta_at(data, resource, "migration-threshold", None):
         return latest
     return None if then is None else _parse_count(then)
 
 
 def _bans_from_fail_counts(
-    incident: Incident, resource: str, events: list[Event], latest: int | None
+    data: ClusterData, resource: str, events: list[Event], latest: int | None
 ) -> Iterator[SwitchObservation]:
     """Yield when the fail counts of all operations together reached the threshold."""
     counts: dict[tuple[str | None, int | None], int] = {}
     for event in events:
         if event.kind == "fail-count" and event.value != "value++":
             counts[event.operation, event.interval_ms] = _parse_count(event.value_text)
-            threshold = _threshold_at(incident, resource, event.time_us, latest)
+            threshold = _threshold_at(data, resource, event.time_us, latest)
             if threshold != 0 and _parse_count(event.value_text) and sum(counts.values()) >= (threshold or INFINITY):
                 yield _ban_observation(event, "failures")
         elif event.kind == "resource-cleaned":
             counts.clear()
 
 
-def _start_observations(incident: Incident, resource: str, node: str) -> Iterator[SwitchObservation]:
+def _start_observations(data: ClusterData, resource: str, node: str) -> Iterator[SwitchObservation]:
     """Yield a "not banned" observation for each successful start."""
-    by_node = history_of(incident).periods.get(resource, {})
+    by_node = history_of(data).periods.get(resource, {})
     if node:
         by_node = {node: by_node.get(node, ())}
     for periods in by_node.values():

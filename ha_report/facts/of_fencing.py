@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import distinct_events, events_of, logged_about
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
@@ -27,24 +27,24 @@ from ha_report.history.final_status import last_status
 from ha_report.history.time_bounds import Bounds, at, last_of, within
 
 
-@per_incident
-def request_facts(incident: Incident) -> dict[FenceRequest, Fact]:
+@per_cluster
+def request_facts(data: ClusterData) -> dict[FenceRequest, Fact]:
     """Return the fact of each request to fence a node."""
     requests = sorted(
-        (request for node_requests in fence_requests(incident).values() for request in node_requests),
+        (request for node_requests in fence_requests(data).values() for request in node_requests),
         key=lambda item: item.time_us,
     )
-    return dict(zip(requests, sorted_with_ids(_request_fact(incident, request) for request in requests), strict=True))
+    return dict(zip(requests, sorted_with_ids(_request_fact(data, request) for request in requests), strict=True))
 
 
-def all_request_facts(incident: Incident) -> list[Fact]:
+def all_request_facts(data: ClusterData) -> list[Fact]:
     """Return the requests to fence a node."""
-    return list(request_facts(incident).values())
+    return list(request_facts(data).values())
 
 
-def _request_fact(incident: Incident, request: FenceRequest) -> Fact:
-    failure = request.decision and blamed_failure(incident, request.decision)
-    cause_id = failed_facts(incident)[failure].id if failure else id_of_absence(incident, request.node, request.time_us)
+def _request_fact(data: ClusterData, request: FenceRequest) -> Fact:
+    failure = request.decision and blamed_failure(data, request.decision)
+    cause_id = failed_facts(data)[failure].id if failure else id_of_absence(data, request.node, request.time_us)
     return Fact(
         FactKind.FENCING_REQUESTED,
         at(request.time_us),
@@ -58,10 +58,10 @@ def _request_fact(incident: Incident, request: FenceRequest) -> Fact:
     )
 
 
-def devices_tried(incident: Incident) -> list[Fact]:
+def devices_tried(data: ClusterData) -> list[Fact]:
     """Return the answers of fence devices; equal ones in a row are one fact."""
     answers = [
-        event for event in distinct_events(events_of(incident, "fencing-device-result")) if event.node and event.value
+        event for event in distinct_events(events_of(data, "fencing-device-result")) if event.node and event.value
     ]
     answers = [event for event in answers if not is_unfencing(event)]
     originals = [
@@ -87,7 +87,7 @@ def devices_tried(incident: Incident) -> list[Fact]:
                 occurrences=len(run),
             )
             facts.append(
-                fact._replace(follows=id_of_absence(incident, node, first.time_us), sources=distinct_sources(first))
+                fact._replace(follows=id_of_absence(data, node, first.time_us), sources=distinct_sources(first))
             )
     return sorted_with_ids(facts)
 
@@ -96,28 +96,28 @@ def _is_retry(run: list[Event], event: Event) -> bool:
     return follows_within(run[-1], event, FENCE_DEVICE_TO_RESULT)
 
 
-def result_facts_of_kind(incident: Incident, kind: FactKind) -> list[Fact]:
+def result_facts_of_kind(data: ClusterData, kind: FactKind) -> list[Fact]:
     """Return the fencings that succeeded, those that failed, or those that were confirmed by hand."""
-    return [fact for fencing_facts in result_facts(incident).values() for fact in fencing_facts if fact.kind is kind]
+    return [fact for fencing_facts in result_facts(data).values() for fact in fencing_facts if fact.kind is kind]
 
 
-@per_incident
-def result_facts(incident: Incident) -> dict[Fencing, list[Fact]]:
+@per_cluster
+def result_facts(data: ClusterData) -> dict[Fencing, list[Fact]]:
     """Return the facts of each fencing: that it failed, that it succeeded, or first one and then the other."""
     absence_ids = {
-        fencing: absent_facts(incident)[absence].id for absence in absences(incident) for fencing in absence.fencings
+        fencing: absent_facts(data)[absence].id for absence in absences(data) for fencing in absence.fencings
     }
     pairs = [
         (
             fencing,
             fact._replace(
-                follows=absence_ids.get(fencing) or (fencing.request and request_facts(incident)[fencing.request].id)
+                follows=absence_ids.get(fencing) or (fencing.request and request_facts(data)[fencing.request].id)
             ),
         )
-        for fencing in fencings(incident)
-        for fact in _facts_of_fencing(incident, fencing)
+        for fencing in fencings(data)
+        for fact in _facts_of_fencing(data, fencing)
     ]
-    by_fencing: dict[Fencing, list[Fact]] = {fencing: [] for fencing in fencings(incident)}
+    by_fencing: dict[Fencing, list[Fact]] = {fencing: [] for fencing in fencings(data)}
     for kind in (FactKind.FENCING_FAILED, FactKind.FENCED, FactKind.FENCING_CONFIRMED):
         pairs_of_kind = sorted(
             (pair for pair in pairs if pair[1].kind is kind), key=lambda pair: untimed_first(pair[1])
@@ -135,46 +135,44 @@ def _how_it_failed(fencing: Fencing) -> str | None:
     return None if fencing.is_from_status_only else "error"  # a status need not say why
 
 
-def _facts_of_fencing(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
+def _facts_of_fencing(data: ClusterData, fencing: Fencing) -> Iterator[Fact]:
     failed = [event for event in fencing.results if not fencing_succeeded(event)]
     if failed and (not fencing.succeeded or failed[-1].time_us < fencing.end_us):
         how = _how_it_failed(fencing)
         fact = Fact(
-            FactKind.FENCING_FAILED, at(failed[-1].time_us), _end_of_wait(incident, fencing), node=fencing.node, how=how
+            FactKind.FENCING_FAILED, at(failed[-1].time_us), _end_of_wait(data, fencing), node=fencing.node, how=how
         )
         yield fact._replace(occurrences=fencing.failed_tries, sources=distinct_sources(failed[-1]))
     if fencing.succeeded:
         kind = FactKind.FENCING_CONFIRMED if fencing.by_hand else FactKind.FENCED
         executors = (fencing.fenced_by,) if fencing.fenced_by else ()
-        time = _time_of_success(incident, fencing)
+        time = _time_of_success(data, fencing)
         yield Fact(kind, time, time, node=fencing.node, others=executors, sources=distinct_sources(fencing.results[0]))
 
 
-def _time_of_success(incident: Incident, fencing: Fencing) -> Bounds:
+def _time_of_success(data: ClusterData, fencing: Fencing) -> Bounds:
     """Return when a node was fenced.  A result that came with a new membership may have waited for it."""
     since_us = fencing.request.time_us if fencing.request else fencing.end_us - FENCE_DEVICE_TO_RESULT
-    answers = logged_about(incident, fencing.node, since_us, fencing.end_us + ROUNDING, "fencing-device-result")
-    if fencing.by_hand or any(map(device_worked, answers)) or not follows_new_membership(incident, fencing.end_us):
+    answers = logged_about(data, fencing.node, since_us, fencing.end_us + ROUNDING, "fencing-device-result")
+    if fencing.by_hand or any(map(device_worked, answers)) or not follows_new_membership(data, fencing.end_us):
         return at(fencing.end_us)
     return within(since_us, fencing.end_us)
 
 
-def _end_of_wait(incident: Incident, fencing: Fencing) -> Bounds | None:
+def _end_of_wait(data: ClusterData, fencing: Fencing) -> Bounds | None:
     """Return when a failed fencing no longer mattered: a later one succeeded, or the node joined."""
     if fencing.succeeded:
         return at(fencing.end_us)
-    absence = absence_at(incident, fencing.node, fencing.end_us)
+    absence = absence_at(data, fencing.node, fencing.end_us)
     if fencing.rejoined_us:  # the node that reports this may have been away itself
         back_us = absence.end.earliest_us if absence and absence.end else fencing.rejoined_us
         return within(last_of(fencing.end_us, back_us), fencing.rejoined_us)
-    if not (absence or fencing.request) and absence_at(incident, fencing.node, fencing.end_us - NEW_MEMBERSHIP):
+    if not (absence or fencing.request) and absence_at(data, fencing.node, fencing.end_us - NEW_MEMBERSHIP):
         return at(fencing.end_us)  # it joined while the attempt was under way
-    later = (
-        attempt for attempt in fencings(incident) if attempt.node == fencing.node and attempt.end_us > fencing.end_us
-    )
+    later = (attempt for attempt in fencings(data) if attempt.node == fencing.node and attempt.end_us > fencing.end_us)
     if success := next((attempt for attempt in later if attempt.succeeded), None):
         return at(success.end_us)
-    status = last_status(incident)
+    status = last_status(data)
     if status is None or not is_after(status, fencing.end_us):
         return None
     state = status.node_states.get(fencing.node, "unclean")

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.changes.model import ADDED, CONSTRAINT, DELETED
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import MINUS_INFINITY, constraints, is_for_promoted_role
 from ha_report.cluster.config.lookups import FALSE, configurations, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, events_of
@@ -34,14 +34,14 @@ from ha_report.history.time_bounds import Bounds, at, within
 _BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
 
 
-def bans(incident: Incident) -> list[Fact]:
+def bans(data: ClusterData) -> list[Fact]:
     """Return when failures or a location constraint kept a resource off a node."""
-    return sorted_with_ids([*bans_by_failures(incident), *_bans_by_constraints(incident)])
+    return sorted_with_ids([*bans_by_failures(data), *_bans_by_constraints(data)])
 
 
-def _bans_by_constraints(incident: Incident) -> Iterator[Fact]:
+def _bans_by_constraints(data: ClusterData) -> Iterator[Fact]:
     by_key: dict[tuple[str | None, str, str], list[SwitchObservation]] = {}
-    for change in configuration_changes(incident)[0]:
+    for change in configuration_changes(data)[0]:
         is_constraint_change = change.kind == CONSTRAINT and change.effect in (ADDED, DELETED)
         text = change.after or change.before
         if is_constraint_change and text and (ban := _BAN.fullmatch(text)):
@@ -49,19 +49,17 @@ def _bans_by_constraints(incident: Incident) -> Iterator[Fact]:
             by_key.setdefault(key, []).append(switch_in_change(change, is_on=change.effect == ADDED))
     current_bans: dict[tuple[str | None, str, str], Source] = {
         (row.id, name, row.node): row.source
-        for row in constraints(incident, "location")
+        for row in constraints(data, "location")
         if row.node and row.score in MINUS_INFINITY and not is_for_promoted_role(row)
         for name in row.resources
     }
     has_constraints = any(
-        configuration.source_format == "cib" or configuration.constraints for configuration in configurations(incident)
+        configuration.source_format == "cib" or configuration.constraints for configuration in configurations(data)
     )
     for key in dict.fromkeys([*by_key, *current_bans]):
         observations = by_key.get(key, [])
         if has_constraints and not (observations and observations[-1].is_on == (key in current_bans)):
-            observations.append(
-                switch_in_status(incident.window_us[1], current_bans.get(key), is_on=key in current_bans)
-            )
+            observations.append(switch_in_status(data.window_us[1], current_bans.get(key), is_on=key in current_bans))
         for period in switched_on_periods(observations):
             yield Fact(
                 FactKind.BANNED,
@@ -75,21 +73,21 @@ def _bans_by_constraints(incident: Incident) -> Iterator[Fact]:
             )
 
 
-def hold_facts(incident: Incident) -> list[Fact]:
+def hold_facts(data: ClusterData) -> list[Fact]:
     """Return when a resource was disabled, deleted or unmanaged, held by its on-fail, or not started for lack of quorum."""
     return sorted_with_ids(
         [
-            *_disabled_or_removed_holds(incident),
-            *_unmanaged_holds(incident),
-            *_on_fail_holds(incident),
-            *_no_quorum_holds(incident),
+            *_disabled_or_removed_holds(data),
+            *_unmanaged_holds(data),
+            *_on_fail_holds(data),
+            *_no_quorum_holds(data),
         ]
     )
 
 
-def _disabled_or_removed_holds(incident: Incident) -> Iterator[Fact]:
-    status_files = {snapshot.file for snapshot in incident.snapshots}
-    for name, spans in history_of(incident).disabled_spans.items():
+def _disabled_or_removed_holds(data: ClusterData) -> Iterator[Fact]:
+    status_files = {snapshot.file for snapshot in data.snapshots}
+    for name, spans in history_of(data).disabled_spans.items():
         for span in (candidate for candidate in spans if _is_real_hold(candidate, status_files)):
             begin_us, end_us = (time_us if time_us < END_OF_TIME - 1 else None for time_us in span[:2])
             begin = at(begin_us) if span.is_exact else Bounds(None, begin_us)
@@ -106,14 +104,14 @@ def _is_real_hold(span: Span, status_files: set[str]) -> bool:
     return span.lasts or span.what != REMOVED or span.source is None or span.source.file not in status_files
 
 
-def _unmanaged_holds(incident: Incident) -> Iterator[Fact]:
+def _unmanaged_holds(data: ClusterData) -> Iterator[Fact]:
     by_key: dict[str, list[SwitchObservation]] = {}
-    for subject, changes in changes_of_setting(incident, "meta is-managed").items():
-        for name in primitives_in(incident, subject):
+    for subject, changes in changes_of_setting(data, "meta is-managed").items():
+        for name in primitives_in(data, subject):
             by_key.setdefault(name, []).extend(switches_in_changes(changes, FALSE))
-    status = last_status(incident)
-    is_cluster_in_maintenance = any(period.end is None for period in cluster_maintenance(incident))
-    maintenance_nodes = {node.name for node in incident.nodes if node.is_in_maintenance}
+    status = last_status(data)
+    is_cluster_in_maintenance = any(period.end is None for period in cluster_maintenance(data))
+    maintenance_nodes = {node.name for node in data.nodes if node.is_in_maintenance}
     if status and (not is_cluster_in_maintenance):
         for row in status.snapshot.resources:
             if row.managed is False and not (row.failed or row.blocked or row.node in maintenance_nodes):
@@ -127,10 +125,10 @@ def _unmanaged_holds(incident: Incident) -> Iterator[Fact]:
         )
 
 
-def _on_fail_holds(incident: Incident) -> Iterator[Fact]:
+def _on_fail_holds(data: ClusterData) -> Iterator[Fact]:
     ongoing = set()
     for on_fail, how in (("block", "blocked"), ("stop", "stopped by on-fail")):
-        for failed, end in failures_with_on_fail(incident, on_fail):
+        for failed, end in failures_with_on_fail(data, on_fail):
             if end is None:
                 ongoing.add((failed.resource, failed.node))
             yield Fact(
@@ -143,10 +141,10 @@ def _on_fail_holds(incident: Incident) -> Iterator[Fact]:
                 follows=failed.id,
                 sources=failed.sources,
             )
-    status = last_status(incident)
+    status = last_status(data)
     if not status:
         return
-    for row in incident.resources:
+    for row in data.resources:
         if status and row.blocked and row.failed and (base_name(row.id), row.node) not in ongoing:
             yield Fact(
                 FactKind.HELD,
@@ -159,9 +157,9 @@ def _on_fail_holds(incident: Incident) -> Iterator[Fact]:
             )
 
 
-def _no_quorum_holds(incident: Incident) -> Iterator[Fact]:
+def _no_quorum_holds(data: ClusterData) -> Iterator[Fact]:
     """Yield the starts that were blocked for lack of quorum while the resource ran in no partition."""
-    plans = events_of(incident, "action-planned")
+    plans = events_of(data, "action-planned")
     blocked = (
         plan
         for plan in plans
@@ -170,13 +168,13 @@ def _no_quorum_holds(incident: Incident) -> Iterator[Fact]:
     by_resource = grouped(blocked, lambda plan: plan.base_resource)
     if not by_resource:
         return
-    down = grouped(outages(incident, FactKind.DOWN), lambda fact: fact.resource)
+    down = grouped(outages(data, FactKind.DOWN), lambda fact: fact.resource)
     for name, blocked_starts in by_resource.items():
         times = TimeIndex(blocked_starts, lambda plan: (untimed_first(plan), untimed_first(plan)))
         for outage in down.get(name, ()):
             if starts_in_outage := times.overlapping(untimed_first(outage), outage.span[1]):
                 last_us = starts_in_outage[-1].time_us
-                end = within(last_us, outage.end.latest_us) if outage.end else _end_of_no_quorum_hold(incident, last_us)
+                end = within(last_us, outage.end.latest_us) if outage.end else _end_of_no_quorum_hold(data, last_us)
                 yield Fact(
                     FactKind.HELD,
                     at(starts_in_outage[0].time_us),
@@ -188,6 +186,6 @@ def _no_quorum_holds(incident: Incident) -> Iterator[Fact]:
                 )
 
 
-def _end_of_no_quorum_hold(incident: Incident, last_us: int | None) -> Bounds | None:
+def _end_of_no_quorum_hold(data: ClusterData, last_us: int | None) -> Bounds | None:
     """Return an unknown end after `last_us`; None if the cluster still has no quorum."""
-    return None if incident.cluster.quorum is False else Bounds(last_us, None)
+    return None if data.cluster.quorum is False else Bounds(last_us, None)

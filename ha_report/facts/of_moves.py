@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import pairwise
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
@@ -16,19 +16,19 @@ from ha_report.history.unobserved_runs import may_have_run_until
 from ha_report.times import SECOND
 
 
-def moves(incident: Incident, kind: FactKind) -> list[Fact]:
+def moves(data: ClusterData, kind: FactKind) -> list[Fact]:
     """Return when a resource went from one node to another, or with RESTARTED when it started again on its node."""
-    return sorted_with_ids(fact for fact in _moves_and_restarts(incident) if fact.kind is kind)
+    return sorted_with_ids(fact for fact in _moves_and_restarts(data) if fact.kind is kind)
 
 
-@per_incident
-def _moves_and_restarts(incident: Incident) -> list[Fact]:
+@per_cluster
+def _moves_and_restarts(data: ClusterData) -> list[Fact]:
     gaps = {
-        (fact.resource, fact.end): fact for kind in (FactKind.UNSEEN, FactKind.DOWN) for fact in outages(incident, kind)
+        (fact.resource, fact.end): fact for kind in (FactKind.UNSEEN, FactKind.DOWN) for fact in outages(data, kind)
     }
     facts: list[Fact] = []
-    for name, runs in runs_of(incident, FactKind.RAN).items():
-        is_clone = name in multi_node_resources(incident)
+    for name, runs in runs_of(data, FactKind.RAN).items():
+        is_clone = name in multi_node_resources(data)
         sequences = [runs]
         if is_clone:
             sequences = list(grouped(runs, lambda run: run.first.node).values())
@@ -37,13 +37,13 @@ def _moves_and_restarts(incident: Incident) -> list[Fact]:
                 if not is_same_or_later(after.first.begin_us, run_end_us(before)):
                     continue
                 gap = gaps.get((name, after.fact.begin))
-                if fact := _move_or_restart_fact(incident, before, after, gap, is_clone=is_clone):
+                if fact := _move_or_restart_fact(data, before, after, gap, is_clone=is_clone):
                     facts.append(fact)
     return facts
 
 
 def _move_or_restart_fact(
-    incident: Incident, before: BoundedRun, after: BoundedRun, gap: Fact | None, *, is_clone: bool
+    data: ClusterData, before: BoundedRun, after: BoundedRun, gap: Fact | None, *, is_clone: bool
 ) -> Fact | None:
     """Return the move or restart between two runs; none if the resource was disabled, or ran where no log shows it."""
     source, target = before.fact.node, after.fact.node
@@ -65,9 +65,9 @@ def _move_or_restart_fact(
     fact = fact._replace(follows=gap and gap.id)
     gap_span = run_end_us(before), after.fact.begin.earliest_us or 0
     is_fully_logged = after.fact.how == "started" and (
-        is_clone or not may_have_run_until(incident, after.first.resource, *gap_span)
+        is_clone or not may_have_run_until(data, after.first.resource, *gap_span)
     )
-    is_fully_logged = is_fully_logged and not killed_starts(incident, after.first.resource).touches(*gap_span)
+    is_fully_logged = is_fully_logged and not killed_starts(data, after.first.resource).touches(*gap_span)
     if source != target:
         return fact._replace(others=(source,), how="started" if is_fully_logged else "found")
     has_failed = before.ended_by is not None and before.ended_by.cause == PeriodCause.FAILURE
@@ -76,11 +76,11 @@ def _move_or_restart_fact(
     return None
 
 
-def double_run_facts(incident: Incident) -> list[Fact]:
+def double_run_facts(data: ClusterData) -> list[Fact]:
     """Return when a service that is not a clone certainly ran on two nodes at once."""
     facts: list[Fact] = []
-    for name, runs in runs_of(incident, FactKind.RAN).items():
-        if name not in multi_node_resources(incident) and is_user_service(incident, name):
+    for name, runs in runs_of(data, FactKind.RAN).items():
+        if name not in multi_node_resources(data) and is_user_service(data, name):
             facts += _overlap_facts(runs)
     return sorted_with_ids(facts)
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
@@ -29,22 +29,22 @@ from ha_report.history.time_bounds import Bounds, at, is_later, is_same_or_later
 _MAY_KEEP_RUNNING = (Onset.CUT_OFF, Onset.LOST)
 
 
-@per_incident
-def absent_facts(incident: Incident) -> dict[Absence, Fact]:
+@per_cluster
+def absent_facts(data: ClusterData) -> dict[Absence, Fact]:
     """Return the fact of each absence."""
-    ordered = sorted(absences(incident), key=lambda absence: absence.begin.time_us or END_OF_TIME)
+    ordered = sorted(absences(data), key=lambda absence: absence.begin.time_us or END_OF_TIME)
     return dict(zip(ordered, sorted_with_ids(map(_absence_fact, ordered)), strict=True))
 
 
-def all_absence_facts(incident: Incident) -> list[Fact]:
+def all_absence_facts(data: ClusterData) -> list[Fact]:
     """Return when nodes were not members."""
-    return list(absent_facts(incident).values())
+    return list(absent_facts(data).values())
 
 
-def id_of_absence(incident: Incident, node: str | None, time_us: int | None) -> str | None:
+def id_of_absence(data: ClusterData, node: str | None, time_us: int | None) -> str | None:
     """Return the id of the absence to which a moment belongs."""
-    absence = None if time_us is None else absence_at(incident, node, time_us)
-    return absence and absent_facts(incident)[absence].id
+    absence = None if time_us is None else absence_at(data, node, time_us)
+    return absence and absent_facts(data)[absence].id
 
 
 def _absence_fact(absence: Absence) -> Fact:
@@ -69,15 +69,15 @@ def _absence_fact(absence: Absence) -> Fact:
     )
 
 
-def member_facts(incident: Incident) -> list[Fact]:
+def member_facts(data: ClusterData) -> list[Fact]:
     """Return when nodes were members, of the cluster or of their side of a split."""
-    facts = (fact for node in history_of(incident).nodes for fact in _membership_facts(incident, node))
-    return sorted_with_ids(part for fact in facts for part in _without_minority_periods(incident, fact))
+    facts = (fact for node in history_of(data).nodes for fact in _membership_facts(data, node))
+    return sorted_with_ids(part for fact in facts for part in _without_minority_periods(data, fact))
 
 
-def _without_minority_periods(incident: Incident, fact: Fact) -> Iterator[Fact]:
+def _without_minority_periods(data: ClusterData, fact: Fact) -> Iterator[Fact]:
     """Yield a membership without the periods in which the node had lost most others: it may have been cut off."""
-    for lost in _minority_views(incident).get(fact.node, ()):
+    for lost in _minority_views(data).get(fact.node, ()):
         had_joined = fact.begin.latest_us is None or is_same_or_later(lost.noticed_us, fact.begin.latest_us)
         if had_joined and not is_later(lost.noticed_us, fact.span[1]):
             yield fact._replace(end=Bounds(last_of(lost.begin.earliest_us, fact.begin.latest_us), None))
@@ -88,26 +88,24 @@ def _without_minority_periods(incident: Incident, fact: Fact) -> Iterator[Fact]:
     yield fact
 
 
-@per_incident
-def _minority_views(incident: Incident) -> dict[str | None, list[Absence]]:
+@per_cluster
+def _minority_views(data: ClusterData) -> dict[str | None, list[Absence]]:
     """Return, by reporting node, the absences in which that node lost most of the cluster at once."""
     by_observer: dict[str | None, list[Absence]] = {}
-    for absence in absences(incident):
-        if is_view_of_minority(incident, absence):
+    for absence in absences(data):
+        if is_view_of_minority(data, absence):
             for node in absence.observers:
                 by_observer.setdefault(node, []).append(absence)
     return by_observer
 
 
-def _membership_facts(incident: Incident, node: str) -> Iterator[Fact]:
-    periods = history_of(incident).nodes[node]
-    absence_by_period = {period: absence for absence in absences_of(incident, node) for period in absence.periods}
-    doubtful = {period for period, absence in absence_by_period.items() if is_view_of_minority(incident, absence)}
+def _membership_facts(data: ClusterData, node: str) -> Iterator[Fact]:
+    periods = history_of(data).nodes[node]
+    absence_by_period = {period: absence for absence in absences_of(data, node) for period in absence.periods}
+    doubtful = {period for period, absence in absence_by_period.items() if is_view_of_minority(data, absence)}
     current: Fact | None = None
     for before, period in zip([None, *periods], periods, strict=False):
-        is_unclean_member = (
-            period is periods[-1] and period.state == Membership.UNCLEAN and is_shown_online(incident, node)
-        )
+        is_unclean_member = period is periods[-1] and period.state == Membership.UNCLEAN and is_shown_online(data, node)
         if (
             current is None
             and (period.state in (Membership.ONLINE, Membership.CUT_OFF) or is_unclean_member)
@@ -136,7 +134,7 @@ def _membership_facts(incident: Incident, node: str) -> Iterator[Fact]:
         yield current
 
 
-def boots(incident: Incident) -> list[Fact]:
+def boots(data: ClusterData) -> list[Fact]:
     """Return when machines booted."""
     return sorted_with_ids(
         Fact(
@@ -146,26 +144,26 @@ def boots(incident: Incident) -> list[Fact]:
             node=boot.node,
             detail=boot.kernel,
             sources=(boot.source,),
-            follows=id_of_absence(incident, boot.node, boot.time_us),
+            follows=id_of_absence(data, boot.node, boot.time_us),
         )
-        for boot in boot_ends(incident)
+        for boot in boot_ends(data)
     )
 
 
-def dc_terms(incident: Incident) -> list[Fact]:
+def dc_terms(data: ClusterData) -> list[Fact]:
     """Return when each node was the DC."""
     facts = []
-    for node, periods in history_of(incident).nodes.items():
-        for span in dc_times(incident, node, periods):
-            absence = None if span.lasts else absence_at(incident, node, span.end_us)
+    for node, periods in history_of(data).nodes.items():
+        for span in dc_times(data, node, periods):
+            absence = None if span.lasts else absence_at(data, node, span.end_us)
             end = None if span.lasts else at(span.end_us)
             if absence and is_same_or_later(absence.begin.latest_us, span.begin_us):
                 end = within(last_of(span.begin_us, absence.begin.earliest_us), span.end_us)
             elif absence:  # it was the DC of its side until it went down
                 end = within(last_of(span.begin_us, absence.halt.earliest_us), span.end_us)
-            begin = within(span.begin_us, _accepted_as_dc_us(incident, node, span))
-            if not history_of(incident).times.covers(node, span.begin_us):
-                if not _has_seen_election(incident, span):
+            begin = within(span.begin_us, _accepted_as_dc_us(data, node, span))
+            if not history_of(data).times.covers(node, span.begin_us):
+                if not _has_seen_election(data, span):
                     begin = Bounds(None, span.begin_us)
                 if end and (not absence or absence.onset in _MAY_KEEP_RUNNING):
                     end = Bounds(end.earliest_us, None)
@@ -173,19 +171,19 @@ def dc_terms(incident: Incident) -> list[Fact]:
     return sorted_with_ids(facts)
 
 
-def _accepted_as_dc_us(incident: Incident, node: str, span: Span) -> int:
+def _accepted_as_dc_us(data: ClusterData, node: str, span: Span) -> int:
     """Return when a node that had won an election was named as the DC; that waits for a stable membership."""
-    dc_reports = logged_about(incident, node, span.begin_us, min(span.end_us, span.begin_us + LONGEST_TOKEN), "dc-set")
+    dc_reports = logged_about(data, node, span.begin_us, min(span.end_us, span.begin_us + LONGEST_TOKEN), "dc-set")
     return dc_reports[0].time_us if dc_reports else span.begin_us
 
 
-def _has_seen_election(incident: Incident, span: Span) -> bool:
+def _has_seen_election(data: ClusterData, span: Span) -> bool:
     """Say whether the log shows the previous DC being unset: a joining node may name a DC that was elected long ago."""
-    unset = between(events_of(incident, "dc-unset"), span.begin_us - NEW_MEMBERSHIP, span.begin_us)
+    unset = between(events_of(data, "dc-unset"), span.begin_us - NEW_MEMBERSHIP, span.begin_us)
     return any(span.source and event.file == span.source.file for event in unset)
 
 
-def standbys(incident: Incident) -> list[Fact]:
+def standbys(data: ClusterData) -> list[Fact]:
     """Return when nodes were in standby: on request, or by the on-fail of a failed operation."""
     by_failure = [
         Fact(
@@ -197,29 +195,29 @@ def standbys(incident: Incident) -> list[Fact]:
             follows=failed.id,
             sources=failed.sources[:1],
         )
-        for failed, end in failures_with_on_fail(incident, "standby")
+        for failed, end in failures_with_on_fail(data, "standby")
     ]
-    return sorted_with_ids([*_mode_facts(incident, FactKind.STANDBY, "standby"), *by_failure])
+    return sorted_with_ids([*_mode_facts(data, FactKind.STANDBY, "standby"), *by_failure])
 
 
-def maintenances(incident: Incident) -> list[Fact]:
+def maintenances(data: ClusterData) -> list[Fact]:
     """Return when the cluster, or a node, was in maintenance mode."""
     cluster_wide = (
         Fact(FactKind.MAINTENANCE, period.begin, period.end, sources=period.sources)
-        for period in cluster_maintenance(incident)
+        for period in cluster_maintenance(data)
     )
-    return sorted_with_ids([*cluster_wide, *_mode_facts(incident, FactKind.MAINTENANCE, "maintenance")])
+    return sorted_with_ids([*cluster_wide, *_mode_facts(data, FactKind.MAINTENANCE, "maintenance")])
 
 
-def _mode_facts(incident: Incident, kind: FactKind, mode: str) -> Iterator[Fact]:
-    names = node_names(incident)  # without a CIB, a change has only the id of its node
-    by_subject = changes_of_setting(incident, f"attributes {mode}")
+def _mode_facts(data: ClusterData, kind: FactKind, mode: str) -> Iterator[Fact]:
+    names = node_names(data)  # without a CIB, a change has only the id of its node
+    by_subject = changes_of_setting(data, f"attributes {mode}")
     changes = {}
     for subject, node_changes in by_subject.items():
         node = names.get(subject, label_for_node_id(subject)) if subject.isdecimal() else subject
         changes[node] = node_changes
-    observed = _observed_modes(incident)
-    for node in dict.fromkeys([*known_nodes(incident), *changes]):
+    observed = _observed_modes(data)
+    for node in dict.fromkeys([*known_nodes(data), *changes]):
         observations = [
             switch_in_status(time_us, source, is_on=seen_mode == mode)
             for time_us, seen_mode, source in observed.get(node, ())
@@ -228,14 +226,14 @@ def _mode_facts(incident: Incident, kind: FactKind, mode: str) -> Iterator[Fact]
             yield Fact(kind, period.begin, period.end, node=node, how="request", sources=period.sources)
 
 
-@per_incident
-def _observed_modes(incident: Incident) -> dict[str, list[tuple[int | None, str, Source]]]:
+@per_cluster
+def _observed_modes(data: ClusterData) -> dict[str, list[tuple[int | None, str, Source]]]:
     """Return the mode of each member in the scheduler's lines and in the statuses."""
     by_node: dict[str, list[tuple[int | None, str, Source]]] = {}
-    for event in events_of(incident, "online-status"):
+    for event in events_of(data, "online-status"):
         if event.node and event.value in ACTIVE_NODE_STATES and event.time_us is not None:
             by_node.setdefault(event.node, []).append((event.time_us, event.value, Source(event.file, event.line)))
-    for status in statuses(incident):
+    for status in statuses(data):
         for node, state in status.node_states.items():
             if state.startswith(ACTIVE_NODE_STATES) and "on-fail" not in state:
                 time_us = None if status.time_us is None else status.order_us

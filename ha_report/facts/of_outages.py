@@ -4,7 +4,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, pairwise
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import base_name
@@ -34,60 +34,57 @@ from ha_report.history.time_bounds import (
 from ha_report.history.unobserved_runs import is_observed, may_have_run_until
 
 
-def outages(incident: Incident, kind: FactKind) -> list[Fact]:
+def outages(data: ClusterData, kind: FactKind) -> list[Fact]:
     """Return when resources ran nowhere, or with UNSEEN when the files do not show whether they ran."""
-    return _outages_by_kind(incident)[kind]
+    return _outages_by_kind(data)[kind]
 
 
-@per_incident
-def _outages_by_kind(incident: Incident) -> dict[FactKind, list[Fact]]:
-    names = dict.fromkeys([*history_of(incident).periods, *(base_name(row.id) for row in incident.resources)])
+@per_cluster
+def _outages_by_kind(data: ClusterData) -> dict[FactKind, list[Fact]]:
+    names = dict.fromkeys([*history_of(data).periods, *(base_name(row.id) for row in data.resources)])
     parts = [
-        part
-        for name in names
-        for fact in _outages_of(incident, name)
-        for part in _split_at_killed_starts(incident, name, fact)
+        part for name in names for fact in _outages_of(data, name) for part in _split_at_killed_starts(data, name, fact)
     ]
     return {
         kind: sorted_with_ids(fact for fact in parts if fact.kind is kind) for kind in (FactKind.DOWN, FactKind.UNSEEN)
     }
 
 
-def _outages_of(incident: Incident, name: str) -> Iterator[Fact]:
-    runs, gaps = _RunIndex(runs_of(incident, FactKind.RAN).get(name, [])), all_gaps_of(incident, name)
+def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
+    runs, gaps = _RunIndex(runs_of(data, FactKind.RAN).get(name, [])), all_gaps_of(data, name)
     stopped = Bounds()
     for before, gap, after in zip([None, *gaps], gaps, [*gaps[1:], None], strict=False):
         continues = before is not None and runs.has_none_between(before, gap)
-        fact = _fact_of_gap(incident, gap, runs, continues=continues)
+        fact = _fact_of_gap(data, gap, runs, continues=continues)
         if not continues:
             stopped = fact.begin
         if continues and gap.kind == DISABLED:  # disabling what is down neither begins an outage nor ends one
             fact = fact._replace(begin=within(stopped.earliest_us, gap.begin_us))
         elif after and after.kind == DISABLED and runs.has_none_between(gap, after):
             fact = fact._replace(end=Bounds(gap.end_us, after.end_us))
-        for part in _split_at_unobserved(incident, name, fact, stopped.latest_us):
-            yield from _split_at_unanswered_start(incident, name, part)
-    yield from _outages_ended_by_status(incident, name)
-    is_down = is_down_now(incident, name)
+        for part in _split_at_unobserved(data, name, fact, stopped.latest_us):
+            yield from _split_at_unanswered_start(data, name, part)
+    yield from _outages_ended_by_status(data, name)
+    is_down = is_down_now(data, name)
     if is_down is not False and not (gaps and gaps[-1].end_us is None):
-        fact = _final_outage(incident, name, runs, is_down=bool(is_down))
-        yield from _split_at_unobserved(incident, name, fact, fact.begin.latest_us)
+        fact = _final_outage(data, name, runs, is_down=bool(is_down))
+        yield from _split_at_unobserved(data, name, fact, fact.begin.latest_us)
 
 
-def _split_at_unobserved(incident: Incident, name: str, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
+def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
     """Yield an outage, as UNSEEN for the part in which the resource may have run without being logged."""
-    end_us = fact.end.earliest_us if fact.end else _last_state_us(incident)
+    end_us = fact.end.earliest_us if fact.end else _last_state_us(data)
     until_us = None
-    status = last_status(incident)
+    status = last_status(data)
     is_unconfirmed = (
         fact.lasts
         and fact.how not in ("disabled", "removed")
         and (status is None or is_later(stopped_us, status.order_us))
     )
     if is_unconfirmed:
-        end_us = incident.window_us[1]
+        end_us = data.window_us[1]
     if fact.kind is FactKind.DOWN and stopped_us and end_us and stopped_us <= end_us:
-        until_us = may_have_run_until(incident, name, stopped_us, end_us)
+        until_us = may_have_run_until(data, name, stopped_us, end_us)
     elif fact.kind is FactKind.DOWN and fact.begin.earliest_us and stopped_us is None:  # its last run has no known end
         until_us = end_us
     if until_us is None or (is_same_or_later(fact.begin.latest_us, until_us) and (fact.lasts or until_us != end_us)):
@@ -103,47 +100,47 @@ def _split_at_unobserved(incident: Incident, name: str, fact: Fact, stopped_us: 
             yield fact._replace(begin=begin, node=None, how=None, follows=None)
 
 
-def _split_at_unanswered_start(incident: Incident, name: str, fact: Fact) -> Iterator[Fact]:
+def _split_at_unanswered_start(data: ClusterData, name: str, fact: Fact) -> Iterator[Fact]:
     """Split an UNSEEN period at a start without a result: until that start, the resource is known to be down."""
     stopped_us = fact.begin.latest_us
     if fact.kind is FactKind.UNSEEN and fact.node and stopped_us:
         requested_us = unanswered_start_us(
-            incident, name, stopped_us, ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
+            data, name, stopped_us, ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
         )
-        if requested_us and may_have_run_until(incident, name, stopped_us, requested_us - ROUNDING) is None:
+        if requested_us and may_have_run_until(data, name, stopped_us, requested_us - ROUNDING) is None:
             yield fact._replace(kind=FactKind.DOWN, end=Bounds(requested_us, fact.end and fact.end.latest_us))
             fact = fact._replace(begin=at(requested_us))
     yield fact
 
 
-def _outages_ended_by_status(incident: Incident, name: str) -> Iterator[Fact]:
+def _outages_ended_by_status(data: ClusterData, name: str) -> Iterator[Fact]:
     """Yield the outages whose end no log has: only a later status shows the service running again."""
-    if name in multi_node_resources(incident) or not is_user_service(incident, name):
+    if name in multi_node_resources(data) or not is_user_service(data, name):
         return
-    for before, after in pairwise(runs_of(incident, FactKind.RAN).get(name, ())):
+    for before, after in pairwise(runs_of(data, FactKind.RAN).get(name, ())):
         begin, stop, found_us = before.fact.end, before.after, after.fact.time_us
         if after.first.is_exact or found_us is None:
             continue
         if not (stop and stop.is_exact and begin and begin.latest_us and begin.latest_us < found_us):
             continue
         logged_us = first_of(
-            *(history_of(incident).times.covered_until(node, begin.latest_us) for node in cluster_nodes(incident))
+            *(history_of(data).times.covered_until(node, begin.latest_us) for node in cluster_nodes(data))
         )
-        requested_us = unanswered_start_us(incident, name, begin.latest_us, found_us)
+        requested_us = unanswered_start_us(data, name, begin.latest_us, found_us)
         if logged_us and logged_us < found_us:
             down_until_us = min(requested_us or logged_us, found_us)
-            kind = FactKind.DOWN if is_observed(incident, name, begin.latest_us, down_until_us) else FactKind.UNSEEN
+            kind = FactKind.DOWN if is_observed(data, name, begin.latest_us, down_until_us) else FactKind.UNSEEN
             fact = Fact(kind, begin, Bounds(down_until_us, found_us), name, how=stop.cause and stop.cause.value)
-            yield _with_cause(incident, fact, before)
+            yield _with_cause(data, fact, before)
 
 
-def _split_at_killed_starts(incident: Incident, name: str, fact: Fact) -> Iterator[Fact]:
+def _split_at_killed_starts(data: ClusterData, name: str, fact: Fact) -> Iterator[Fact]:
     """Yield an outage in parts if the service ran in between, but was killed before the cluster saw it run."""
-    starts = killed_starts(incident, name)
+    starts = killed_starts(data, name)
     if fact.kind is FactKind.DOWN:
         for start, requested_us, killed_us in starts.overlapping(fact.time_us or 0, fact.span[1]):
             yield fact._replace(end=within(requested_us, killed_us))
-            failure = last_failure(incident, start.resource, start.node, start.begin_us)
+            failure = last_failure(data, start.resource, start.node, start.begin_us)
             fact = fact._replace(begin=at(killed_us), node=start.node, sources=distinct_sources(start.source))
             fact = fact._replace(how=PeriodCause.FAILURE.value, follows=failure and failure.id)
     yield fact
@@ -188,7 +185,7 @@ def run_end_us(run: BoundedRun) -> int:
     return END_OF_TIME
 
 
-def _fact_of_gap(incident: Incident, gap: Downtime, runs: _RunIndex, *, continues: bool) -> Fact:
+def _fact_of_gap(data: ClusterData, gap: Downtime, runs: _RunIndex, *, continues: bool) -> Fact:
     """Return the fact of a gap; one that `continues` another began when the resource was disabled or enabled."""
     following = runs.begun_at(gap.end_us)
     ended = runs.ended_by(gap.begin_us) if gap.ran_before and not continues else None
@@ -200,9 +197,9 @@ def _fact_of_gap(incident: Incident, gap: Downtime, runs: _RunIndex, *, continue
     elif continues:
         begin = at(gap.begin_us)
     else:
-        begin = Bounds(None, _first_stopped_us(incident, gap))
+        begin = Bounds(None, _first_stopped_us(data, gap))
     if begin.latest_us is None and gap.kind != UNSURE and gap.end_us is None:
-        begin = within(begin.earliest_us, _last_state_us(incident))
+        begin = within(begin.earliest_us, _last_state_us(data))
     has_stopped = gap.kind != UNSURE if end is None else end.earliest_us is not None  # else it may never have stopped
     is_certainly_down = has_stopped and begin.latest_us is not None and (begin.latest_us <= (gap.end_us or END_OF_TIME))
     how: str | None = gap.kind
@@ -211,52 +208,50 @@ def _fact_of_gap(incident: Incident, gap: Downtime, runs: _RunIndex, *, continue
     kind = FactKind.DOWN if is_certainly_down else FactKind.UNSEEN
     fact = Fact(kind, begin, end, gap.resource, how=how, sources=distinct_sources(gap.ended_by))
     if ended:
-        return _with_cause(incident, fact, ended[0])
+        return _with_cause(data, fact, ended[0])
     if gap.cause == PeriodCause.FAILURE:
-        return _with_first_failure(incident, gap.resource, fact)
+        return _with_first_failure(data, gap.resource, fact)
     return fact
 
 
-def _first_stopped_us(incident: Incident, gap: Downtime) -> int | None:
+def _first_stopped_us(data: ClusterData, gap: Downtime) -> int | None:
     """Return by when a resource was down, for a gap that no known run precedes."""
     if gap.ran_before:
         return gap.begin_us
-    by_node = history_of(incident).periods[gap.resource]
+    by_node = history_of(data).periods[gap.resource]
     first = (period for periods in by_node.values() for period in periods if period.begin_us == gap.begin_us)
-    return last_of(
-        gap.begin_us, *(stop_finished_us(incident, period) for period in first if period.operation == "stop")
-    )
+    return last_of(gap.begin_us, *(stop_finished_us(data, period) for period in first if period.operation == "stop"))
 
 
-def _with_cause(incident: Incident, fact: Fact, run: BoundedRun) -> Fact:
+def _with_cause(data: ClusterData, fact: Fact, run: BoundedRun) -> Fact:
     """Return an outage with the node on which the resource last ran, and the failure or absence that it belongs to."""
     node, ended_by = run.first.node, run.ended_by
     fact = fact._replace(node=node or None, sources=distinct_sources(run.after and run.after.source, *fact.sources))
     if ended_by is None or fact.how in ("disabled", "removed"):
         return fact
     if ended_by.cause == PeriodCause.FAILURE:
-        failure = last_failure(incident, run.first.resource, node, _failed_us(incident, run))
+        failure = last_failure(data, run.first.resource, node, _failed_us(data, run))
         return fact._replace(how=PeriodCause.FAILURE.value, follows=failure and failure.id)
     if run.was_killed:
         return fact._replace(how=PeriodCause.FAILURE.value)
     if ended_by.cause == PeriodCause.LOST_NODE:
-        return fact._replace(follows=id_of_absence(incident, node, ended_by.begin_us))
+        return fact._replace(follows=id_of_absence(data, node, ended_by.begin_us))
     time_us = ended_by.begin_us or 0
     quorum_losses = [
         loss
-        for loss in _quorum_losses(incident).overlapping((fact.span[0] or time_us) - ROUNDING, time_us)
+        for loss in _quorum_losses(data).overlapping((fact.span[0] or time_us) - ROUNDING, time_us)
         if node in loss.others
     ]
     if quorum_losses and ended_by.cause != PeriodCause.REQUEST:
         return fact._replace(how="no quorum", follows=quorum_losses[0].id)
-    unplanned = _unplanned_absences(incident).overlapping(time_us, fact.span[1])
+    unplanned = _unplanned_absences(data).overlapping(time_us, fact.span[1])
     return fact._replace(follows=unplanned[0].id if unplanned else None)
 
 
-def _failed_us(incident: Incident, run: BoundedRun) -> int | None:
+def _failed_us(data: ClusterData, run: BoundedRun) -> int | None:
     """Return when the failure that ended a run was reported; systemd sees a unit end before a monitor does."""
     ended_by = run.ended_by
-    periods = history_of(incident).periods[run.first.resource][run.first.node]
+    periods = history_of(data).periods[run.first.resource][run.first.node]
     if ended_by is None or ended_by.begin_us is None:
         return None
     first = bisect_left(periods, ended_by.begin_us, key=begin_order)
@@ -265,87 +260,83 @@ def _failed_us(incident: Incident, run: BoundedRun) -> int | None:
     return ended_by.begin_us
 
 
-def _with_first_failure(incident: Incident, name: str, fact: Fact) -> Fact:
+def _with_first_failure(data: ClusterData, name: str, fact: Fact) -> Fact:
     end_us = fact.end.latest_us if fact.end else None
-    failed = (last_failure(incident, name, node, end_us) for node in history_of(incident).periods[name])
+    failed = (last_failure(data, name, node, end_us) for node in history_of(data).periods[name])
     first = min(filter(None, failed), key=lambda item: item.time_us or END_OF_TIME, default=None)
     return fact._replace(follows=first and first.id)
 
 
-def _final_outage(incident: Incident, name: str, runs: _RunIndex, *, is_down: bool) -> Fact:
+def _final_outage(data: ClusterData, name: str, runs: _RunIndex, *, is_down: bool) -> Fact:
     """Return the DOWN or UNSEEN fact at the end of the files, for a resource whose stop no line shows."""
     last_run, stopped = runs.ended_by(END_OF_TIME) or (None, UNKNOWN_TIME)
-    begin = within(stopped.earliest_us, first_of(stopped.latest_us, _last_state_us(incident)))
+    begin = within(stopped.earliest_us, first_of(stopped.latest_us, _last_state_us(data)))
     if not is_down:
         begin = at(begin.earliest_us)
-    how, sources = history_of(incident).disabled_or_removed(name), resource_location(incident, name).sources[:1]
+    how, sources = history_of(data).disabled_or_removed(name), resource_location(data, name).sources[:1]
     kind = FactKind.DOWN if is_down else FactKind.UNSEEN
     fact = Fact(kind, begin, None, name, how=how, sources=sources)
-    return _with_cause(incident, fact, last_run) if last_run else fact
+    return _with_cause(data, fact, last_run) if last_run else fact
 
 
-def _last_state_us(incident: Incident) -> int | None:
-    status = last_status(incident)
-    return (status.time_us and status.order_us) if status else incident.window_us[1]
+def _last_state_us(data: ClusterData) -> int | None:
+    status = last_status(data)
+    return (status.time_us and status.order_us) if status else data.window_us[1]
 
 
-@per_incident
-def _quorum_losses(incident: Incident) -> TimeIndex[Fact]:
-    return TimeIndex(quorum_loss_facts(incident), lambda fact: fact.span)
+@per_cluster
+def _quorum_losses(data: ClusterData) -> TimeIndex[Fact]:
+    return TimeIndex(quorum_loss_facts(data), lambda fact: fact.span)
 
 
-@per_incident
-def _unplanned_absences(incident: Incident) -> TimeIndex[Fact]:
+@per_cluster
+def _unplanned_absences(data: ClusterData) -> TimeIndex[Fact]:
     """Return the unplanned absences, indexed by the bounds of their start."""
     unplanned = (
         fact
-        for fact in all_absence_facts(incident)
+        for fact in all_absence_facts(data)
         if fact.how not in (Onset.REQUEST.value, Onset.LEFT.value, Onset.UNKNOWN.value)
     )
     return TimeIndex(unplanned, lambda fact: (fact.begin.earliest_us or fact.time_us or 0, fact.time_us or 0))
 
 
-def unpromoted_facts(incident: Incident) -> list[Fact]:
+def unpromoted_facts(data: ClusterData) -> list[Fact]:
     """Return when a promotable resource had no promoted instance, after it had had one or at the end."""
-    promoted = runs_of(incident, FactKind.PROMOTED)
-    names = dict.fromkeys([*promoted, *sorted(promoted_nowhere(incident))])
-    return sorted_with_ids(
-        fact for name in names for fact in _unpromoted_periods(incident, name, promoted.get(name, []))
-    )
+    promoted = runs_of(data, FactKind.PROMOTED)
+    names = dict.fromkeys([*promoted, *sorted(promoted_nowhere(data))])
+    return sorted_with_ids(fact for name in names for fact in _unpromoted_periods(data, name, promoted.get(name, [])))
 
 
-def _unpromoted_periods(incident: Incident, name: str, runs: list[BoundedRun]) -> Iterator[Fact]:
+def _unpromoted_periods(data: ClusterData, name: str, runs: list[BoundedRun]) -> Iterator[Fact]:
     last: BoundedRun | None = None  # the run so far that ends last
     for run in runs:
         end = last.fact.end if last else None
-        if last and end and _is_gap_before(incident, run, end.latest_us):
+        if last and end and _is_gap_before(data, run, end.latest_us):
             gap = Fact(FactKind.NOT_PROMOTED, end, run.fact.begin, name, sources=run.fact.sources[:1])
-            yield _with_cause(incident, gap, last)
+            yield _with_cause(data, gap, last)
         if last is None or run_end_us(run) >= run_end_us(last):
             last = run
     end = last.fact.end if last else None
-    if _ends_unpromoted(incident, name) and (last is None or end is not None):
-        begin, shown_us = end or UNKNOWN_TIME, _last_state_us(incident)
-        is_logged = begin.latest_us and (shown_us is None or is_observed(incident, name, begin.latest_us, shown_us))
+    if _ends_unpromoted(data, name) and (last is None or end is not None):
+        begin, shown_us = end or UNKNOWN_TIME, _last_state_us(data)
+        is_logged = begin.latest_us and (shown_us is None or is_observed(data, name, begin.latest_us, shown_us))
         if not is_logged:
             begin = within(begin.earliest_us, shown_us)
-        fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=resource_location(incident, name).sources[:1])
-        yield _with_cause(incident, fact, last) if last else fact
+        fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=resource_location(data, name).sources[:1])
+        yield _with_cause(data, fact, last) if last else fact
 
 
-def _is_gap_before(incident: Incident, run: BoundedRun, demoted_us: int | None) -> bool:
+def _is_gap_before(data: ClusterData, run: BoundedRun, demoted_us: int | None) -> bool:
     """Say whether the logs show that no instance was promoted from a demotion until a run."""
     promoted_us = run.fact.time_us
     if not demoted_us or promoted_us is None or run.fact.how != "started":
         return False
-    return demoted_us <= promoted_us and is_observed(incident, run.first.resource, demoted_us, promoted_us)
+    return demoted_us <= promoted_us and is_observed(data, run.first.resource, demoted_us, promoted_us)
 
 
-def _ends_unpromoted(incident: Incident, name: str) -> bool:
+def _ends_unpromoted(data: ClusterData, name: str) -> bool:
     """Say whether instances run at the end but none is promoted; a status may still list a dead one as promoted."""
-    location = resource_location(incident, name)
+    location = resource_location(data, name)
     is_location_known = location.runs and location.every_node_known and not (location.possibly or location.unknown)
-    is_promoted = any(period.role == "Promoted" for period in history_of(incident).last(name).values())
-    return name in promoted_nowhere(incident) or (
-        is_location_known and not is_promoted and last_status(incident) is not None
-    )
+    is_promoted = any(period.role == "Promoted" for period in history_of(data).last(name).values())
+    return name in promoted_nowhere(data) or (is_location_known and not is_promoted and last_status(data) is not None)

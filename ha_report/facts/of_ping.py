@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import distinct_events, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
@@ -15,31 +15,31 @@ from ha_report.history.final_status import last_status
 from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, at, is_later
 
 
-def ping_losses(incident: Incident) -> list[Fact]:
+def ping_losses(data: ClusterData) -> list[Fact]:
     """Return when a ping attribute was 0, by the logs or else by the last status."""
-    changes = _attribute_changes(incident)
+    changes = _attribute_changes(data)
     if not changes:
-        return sorted_with_ids(_losses_from_status(incident))
+        return sorted_with_ids(_losses_from_status(data))
     by_attribute = grouped(changes, lambda event: event.reason)
-    return sorted_with_ids(fact for events in by_attribute.values() for fact in _losses_from_log(incident, events))
+    return sorted_with_ids(fact for events in by_attribute.values() for fact in _losses_from_log(data, events))
 
 
-def _attribute_changes(incident: Incident) -> list[Event]:
-    configured = ping_attributes(incident)
-    changes = events_of(incident, "attribute-changed")
+def _attribute_changes(data: ClusterData) -> list[Event]:
+    configured = ping_attributes(data)
+    changes = events_of(data, "attribute-changed")
     return distinct_events(event for event in changes if event.reason in configured or "ping" in event.reason_text)
 
 
-def _losses_from_status(incident: Incident) -> Iterator[Fact]:
-    status = last_status(incident)
+def _losses_from_status(data: ClusterData) -> Iterator[Fact]:
+    status = last_status(data)
     begin = Bounds(None, status.time_us) if status else UNKNOWN_TIME
     sources = distinct_sources(status and status.source)
-    for name, nodes, _ in nodes_without_ping(incident):
+    for name, nodes, _ in nodes_without_ping(data):
         for node in nodes:
             yield Fact(FactKind.PING_LOST, begin, None, node=node, how="found", detail=name, sources=sources)
 
 
-def _losses_from_log(incident: Incident, changes: list[Event]) -> Iterator[Fact]:
+def _losses_from_log(data: ClusterData, changes: list[Event]) -> Iterator[Fact]:
     """Yield the periods in which one attribute was 0.  An initial 0 counts only if another node reached the target."""
     ever_connected = {event.node for event in changes if event.value != "0"}
     for node, events in grouped(changes, lambda event: event.node).items():
@@ -60,7 +60,7 @@ def _losses_from_log(incident: Incident, changes: list[Event]) -> Iterator[Fact]
                     sources=distinct_sources(event),
                 )
         if loss:
-            yield _with_unlogged_end(incident, loss)
+            yield _with_unlogged_end(data, loss)
 
 
 def _is_initial_value(change: Event) -> bool:
@@ -74,13 +74,13 @@ def _with_end(loss: Fact, change: Event) -> Fact:
     return loss._replace(end=Bounds(change.time_us, None))
 
 
-def _with_unlogged_end(incident: Incident, loss: Fact) -> Fact:
+def _with_unlogged_end(data: ClusterData, loss: Fact) -> Fact:
     """End a loss if a later status shows the attribute above 0, or if its node has left, which erases the attribute."""
     if loss.node is None:
         return loss
-    status, attributes = last_status(incident), incident.attributes.get(loss.node, {})
+    status, attributes = last_status(data), data.attributes.get(loss.node, {})
     is_connected = loss.detail in attributes and attributes[loss.detail] != "0"
     if status and is_connected and is_after(status, order_of(loss) + ATTRIBUTE_TO_STOP):
         return loss._replace(end=Bounds(loss.time_us, status.order_us))
-    has_left = any(is_later(absence.noticed_us, order_of(loss)) for absence in absences_of(incident, loss.node))
+    has_left = any(is_later(absence.noticed_us, order_of(loss)) for absence in absences_of(data, loss.node))
     return loss._replace(end=Bounds(loss.time_us, None)) if has_left else loss

@@ -6,7 +6,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.cluster.changes.earlier_settings import resource_at
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     TimeIndex,
@@ -56,8 +56,8 @@ class BoundedRun(NamedTuple):
     was_killed: bool = False  # just before an orderly stop, so that no monitor noticed
 
 
-@per_incident
-def runs_of(incident: Incident, kind: FactKind) -> dict[str, list[BoundedRun]]:
+@per_cluster
+def runs_of(data: ClusterData, kind: FactKind) -> dict[str, list[BoundedRun]]:
     """Return by resource when it ran, or when it was promoted, in order of time."""
 
     def has_role(period: ResourcePeriod) -> bool:
@@ -67,43 +67,43 @@ def runs_of(incident: Incident, kind: FactKind) -> dict[str, list[BoundedRun]]:
 
     runs = [
         run
-        for by_node in history_of(incident).periods.values()
+        for by_node in history_of(data).periods.values()
         for periods in by_node.values()
-        for run in _bounded_runs(incident, kind, periods, has_role)
+        for run in _bounded_runs(data, kind, periods, has_role)
     ]
     runs.sort(key=lambda run: order_of(run.fact))
     return grouped(runs, lambda run: run.first.resource)
 
 
-def run_facts(incident: Incident, kind: FactKind) -> list[Fact]:
+def run_facts(data: ClusterData, kind: FactKind) -> list[Fact]:
     """Return when resources ran on nodes, or when they were promoted there."""
-    runs = (run for resource_runs in runs_of(incident, kind).values() for run in resource_runs)
-    return sorted_with_ids(part for run in runs for part in _observed_parts(incident, run))
+    runs = (run for resource_runs in runs_of(data, kind).values() for run in resource_runs)
+    return sorted_with_ids(part for run in runs for part in _observed_parts(data, run))
 
 
-def _observed_parts(incident: Incident, run: BoundedRun) -> Iterator[Fact]:
+def _observed_parts(data: ClusterData, run: BoundedRun) -> Iterator[Fact]:
     """Yield the parts of a run during which a log would have shown its stop."""
     fact = run.fact
-    end_us = fact.end.earliest_us if fact.end else last_of(incident.window_us[1], run.confirmed_us)
-    if not (fact.node and fact.time_us and end_us and history_of(incident).times.has_any_log):
+    end_us = fact.end.earliest_us if fact.end else last_of(data.window_us[1], run.confirmed_us)
+    if not (fact.node and fact.time_us and end_us and history_of(data).times.has_any_log):
         yield fact
         return
-    times = unobserved_times(incident, run.first.resource, fact.node, fact.time_us, end_us)
+    times = unobserved_times(data, run.first.resource, fact.node, fact.time_us, end_us)
     shown_us = end_us
     if not (run.ended_by and run.ended_by.operation):
         shown_us = min(run.confirmed_us or fact.time_us, end_us)
     before, after = [time for time in times if time[0] < shown_us], [time for time in times if time[0] >= shown_us]
     if before:
-        yield fact._replace(end=Bounds(_last_monitored_us(incident, run.first, before[0][0]), None))
+        yield fact._replace(end=Bounds(_last_monitored_us(data, run.first, before[0][0]), None))
         fact = fact._replace(begin=Bounds(None, min(before[-1][1], shown_us + ROUNDING)), how="found")
     if after:
-        seen_us = last_of(fact.time_us, _last_monitored_us(incident, run.first, after[0][0]))
+        seen_us = last_of(fact.time_us, _last_monitored_us(data, run.first, after[0][0]))
         fact = fact._replace(end=Bounds(seen_us, fact.end and fact.end.latest_us))
     yield fact
 
 
 def _bounded_runs(
-    incident: Incident, kind: FactKind, periods: Sequence[ResourcePeriod], has_role: Callable[[ResourcePeriod], bool]
+    data: ClusterData, kind: FactKind, periods: Sequence[ResourcePeriod], has_role: Callable[[ResourcePeriod], bool]
 ) -> Iterator[BoundedRun]:
     for is_run, group in groupby(range(len(periods)), key=lambda index: has_role(periods[index])):
         indexes = list(group)
@@ -116,14 +116,14 @@ def _bounded_runs(
         following = periods[last + 1 : indexes[-1] + 4]
         after = periods[indexes[-1] + 1] if indexes[-1] + 1 < len(periods) else None
         before = periods[indexes[0] - 1] if indexes[0] else None
-        begin = _begin_bounds(incident, kind, before, first)
-        end = _end_bounds(incident, periods[last], following, has_role)
+        begin = _begin_bounds(data, kind, before, first)
+        end = _end_bounds(data, periods[last], following, has_role)
         if end and _lacks_demotion(kind, following[0]):
-            end = within(_last_monitored_us(incident, periods[last], periods[last].confirmed_us), end.latest_us)
-        kill = _kill_before_stop(incident, periods[last], following[0]) if following else None
+            end = within(_last_monitored_us(data, periods[last], periods[last].confirmed_us), end.latest_us)
+        kill = _kill_before_stop(data, periods[last], following[0]) if following else None
         if kill and end:
             end = within(kill.time_us, end.latest_us)
-        end = _widen_for_maintenance(incident, begin, end)
+        end = _widen_for_maintenance(data, begin, end)
         if end:
             end = within(last_of(end.earliest_us, begin.earliest_us), end.latest_us)
         how = "started" if first.operation in _STARTING_OPERATIONS[kind] else "found"
@@ -146,10 +146,10 @@ def _bounded_runs(
         )
 
 
-def _begin_bounds(incident: Incident, kind: FactKind, before: ResourcePeriod | None, first: ResourcePeriod) -> Bounds:
+def _begin_bounds(data: ClusterData, kind: FactKind, before: ResourcePeriod | None, first: ResourcePeriod) -> Bounds:
     if first.is_exact and first.operation in _STARTING_OPERATIONS[kind]:
-        return _recorded_time(incident, first) or within(
-            _requested_us(incident, first, before) or first.begin_us, first.begin_us
+        return _recorded_time(data, first) or within(
+            _requested_us(data, first, before) or first.begin_us, first.begin_us
         )
     if before and (before.state in INACTIVE_STATES or before.state in RUNNING_STATES):
         return within(before.begin_us, first.begin_us)
@@ -157,7 +157,7 @@ def _begin_bounds(incident: Incident, kind: FactKind, before: ResourcePeriod | N
 
 
 def _end_bounds(
-    incident: Incident,
+    data: ClusterData,
     last: ResourcePeriod,
     following: Sequence[ResourcePeriod],
     has_role: Callable[[ResourcePeriod], bool],
@@ -165,27 +165,27 @@ def _end_bounds(
     """Return when a run ended: after it was last known to run, and before it was first known not to."""
     if not following:
         return None
-    earliest_us = _last_known_running_us(incident, last, following[0])
+    earliest_us = _last_known_running_us(data, last, following[0])
     for period in following:
-        if absence := _node_absence_causing(incident, period):
+        if absence := _node_absence_causing(data, period):
             halt = absence.halt
             if period is following[0] and halt.earliest_us:
                 earliest_us = last_of(halt.earliest_us, last.begin_us)
             return within(earliest_us, halt.latest_us or _found_stopped_us(following))
         if period.state in INACTIVE_STATES or (period.state in RUNNING_STATES and not has_role(period)):
-            return within(earliest_us, stop_finished_us(incident, period))
+            return within(earliest_us, stop_finished_us(data, period))
         if period.state in RUNNING_STATES:
             break
     return Bounds(earliest_us, None)
 
 
-def _node_absence_causing(incident: Incident, period: ResourcePeriod) -> Absence | None:
+def _node_absence_causing(data: ClusterData, period: ResourcePeriod) -> Absence | None:
     """Return the node absence that began `period`, even if the period's cause is a failed stop."""
     if period.cause == PeriodCause.LOST_NODE:
-        return absence_at(incident, period.node, period.begin_us)
+        return absence_at(data, period.node, period.begin_us)
     if period.operation:
         return None
-    absence = absence_at(incident, period.node, period.begin_us)
+    absence = absence_at(data, period.node, period.begin_us)
     if absence and any(end.boot.source == period.source for end in absence.boots):
         return absence
     return None
@@ -196,13 +196,13 @@ def _lacks_demotion(kind: FactKind, ended_by: ResourcePeriod) -> bool:
     return kind is FactKind.PROMOTED and ended_by.operation == "stop"
 
 
-def _kill_before_stop(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> Event | None:
+def _kill_before_stop(data: ClusterData, last: ResourcePeriod, after: ResourcePeriod) -> Event | None:
     """Return systemd's line that a unit was killed between its last monitor and the request to stop it."""
-    may_be_killed = after.operation == "stop" and events_of(incident, "unit-failed")
-    if not may_be_killed or (request_us := _requested_us(incident, after, last)) is None:
+    may_be_killed = after.operation == "stop" and events_of(data, "unit-failed")
+    if not may_be_killed or (request_us := _requested_us(data, after, last)) is None:
         return None
-    since_us = last_of(request_us - (_interval_us(incident, last, None) or ONE_MOMENT), last.begin_us)
-    return kill_of_unit(incident, last.resource, last.node, since_us, request_us - 1)
+    since_us = last_of(request_us - (_interval_us(data, last, None) or ONE_MOMENT), last.begin_us)
+    return kill_of_unit(data, last.resource, last.node, since_us, request_us - 1)
 
 
 def _found_stopped_us(following: Sequence[ResourcePeriod]) -> int | None:
@@ -211,41 +211,41 @@ def _found_stopped_us(following: Sequence[ResourcePeriod]) -> int | None:
     return settled.begin_us if settled and settled.state in INACTIVE_STATES else None
 
 
-def _last_known_running_us(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> int | None:
+def _last_known_running_us(data: ClusterData, last: ResourcePeriod, after: ResourcePeriod) -> int | None:
     """Return until when a resource certainly ran, judging by what ended its last healthy period."""
     if after.state == State.UNKNOWN:
-        return _last_monitored_us(incident, last, last.end_us)
+        return _last_monitored_us(data, last, last.end_us)
     if not has_exact_begin(after) or after.operation is None:
-        return _last_monitored_us(incident, last, last.confirmed_us)
+        return _last_monitored_us(data, last, last.confirmed_us)
     if after.operation == "monitor":
-        if after.source in _unit_exit_sources(incident):
+        if after.source in _unit_exit_sources(data):
             return after.begin_us
-        return _last_good_monitor_us(incident, last, after)
+        return _last_good_monitor_us(data, last, after)
     if after.cause == PeriodCause.FAILURE and after.state == State.POSSIBLY_RUNNING and after.operation != "stop":
-        request_us = _requested_us(incident, after, last) if _interval_us(incident, last, None) else None
-        return _last_monitored_us(incident, last, request_us)  # it may have failed because the service was dead
-    if recorded := _recorded_time(incident, after):
+        request_us = _requested_us(data, after, last) if _interval_us(data, last, None) else None
+        return _last_monitored_us(data, last, request_us)  # it may have failed because the service was dead
+    if recorded := _recorded_time(data, after):
         return recorded.earliest_us
-    return _requested_us(incident, after, last) or after.begin_us
+    return _requested_us(data, after, last) or after.begin_us
 
 
-def _last_monitored_us(incident: Incident, running: ResourcePeriod, unreported_us: int | None) -> int | None:
+def _last_monitored_us(data: ClusterData, running: ResourcePeriod, unreported_us: int | None) -> int | None:
     """Return until when a resource certainly ran, given that no failure was reported up to `unreported_us`."""
-    interval_us = _interval_us(incident, running, None)
+    interval_us = _interval_us(data, running, None)
     delay_us = interval_us + MONITOR_RUN if interval_us else 0
     return last_of(running.begin_us, unreported_us and unreported_us - delay_us)
 
 
-def _recorded_time(incident: Incident, period: ResourcePeriod) -> Bounds | None:
+def _recorded_time(data: ClusterData, period: ResourcePeriod) -> Bounds | None:
     """Return when the operation that began a period took effect, if only a CIB shows it."""
-    recorded = recorded_operation_times(incident).get(period.source) if period.operation else None
+    recorded = recorded_operation_times(data).get(period.source) if period.operation else None
     return recorded and within(recorded.earliest_us, last_of(recorded.latest_us, period.begin_us))
 
 
-def _last_good_monitor_us(incident: Incident, last: ResourcePeriod, failed: TimedResourcePeriod) -> int | None:
+def _last_good_monitor_us(data: ClusterData, last: ResourcePeriod, failed: TimedResourcePeriod) -> int | None:
     """Return when the monitor before a failed one ran.  Only the first success of a recurring monitor is logged."""
     time_us = failed.begin_us
-    results = _results_by_node(incident, failed.resource).get(failed.node, [])
+    results = _results_by_node(data, failed.resource).get(failed.node, [])
     index = bisect_left(results, time_us, key=time_or_end)
     monitor = results[index] if index < len(results) and results[index].operation == "monitor" else None
     before = next(
@@ -254,19 +254,19 @@ def _last_good_monitor_us(incident: Incident, last: ResourcePeriod, failed: Time
     known_us = last.begin_us
     if before and before.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED):
         known_us = last_of(known_us, before.time_us)
-    interval_us = _interval_us(incident, failed, monitor)
-    requested_us = _requested_us(incident, failed, None)
+    interval_us = _interval_us(data, failed, monitor)
+    requested_us = _requested_us(data, failed, None)
     is_newly_requested = requested_us is not None and not is_same_or_later(known_us, requested_us)
     is_first_run = is_newly_requested or (index and results[index - 1].status == CANCELLED)
     if interval_us is None or is_first_run:
         return known_us
-    delay_us = monitor_delay_us(incident, failed.resource, failed.node, good_us=known_us, failed_us=time_us)
+    delay_us = monitor_delay_us(data, failed.resource, failed.node, good_us=known_us, failed_us=time_us)
     return last_of(known_us, time_us - interval_us - delay_us)
 
 
-def _interval_us(incident: Incident, failed: ResourcePeriod, result: Event | None) -> int | None:
+def _interval_us(data: ClusterData, failed: ResourcePeriod, result: Event | None) -> int | None:
     """Return a monitor's interval from its result line, else the longest configured one: syslog omits it."""
-    resource = resource_at(incident, failed.resource, failed.begin_us)
+    resource = resource_at(data, failed.resource, failed.begin_us)
     configured = []
     if resource:
         configured = [row.interval_ms for row in resource.operations if row.name == "monitor" and row.interval_ms]
@@ -274,11 +274,11 @@ def _interval_us(incident: Incident, failed: ResourcePeriod, result: Event | Non
     return interval_ms * MILLISECOND or None
 
 
-def _requested_us(incident: Incident, period: ResourcePeriod, before: ResourcePeriod | None) -> int | None:
+def _requested_us(data: ClusterData, period: ResourcePeriod, before: ResourcePeriod | None) -> int | None:
     """Return when the operation was requested whose result began a period, if that was after `before` began."""
     if period.begin_us is None:
         return None
-    requests = _requests_by_action(incident, period.resource).get((period.node, period.operation), [])
+    requests = _requests_by_action(data, period.resource).get((period.node, period.operation), [])
     since_us = period.begin_us - LONGEST_OPERATION
     if before and has_exact_begin(before):
         since_us = max(since_us, before.begin_us - ROUNDING)
@@ -288,25 +288,25 @@ def _requested_us(incident: Incident, period: ResourcePeriod, before: ResourcePe
     return None
 
 
-def stop_finished_us(incident: Incident, period: ResourcePeriod) -> int | None:
+def stop_finished_us(data: ClusterData, period: ResourcePeriod) -> int | None:
     """Return by when a stop had finished.  If only its request is logged, that is the time of the DC's next step."""
-    if recorded := _recorded_time(incident, period):
+    if recorded := _recorded_time(data, period):
         return recorded.latest_us
     if period.begin_us is None:
         return None
-    requests = _requests_by_action(incident, period.resource).get((period.node, period.operation), [])
+    requests = _requests_by_action(data, period.resource).get((period.node, period.operation), [])
     index = bisect_left(requests, period.begin_us, key=time_or_end)
     if not any(Source(request.file, request.line) == period.source for request in requests[index : index + 3]):
         return period.begin_us
     after_us = period.begin_us + 1
-    steps = (events_about(incident, [period.resource], "action-requested"), events_of(incident, "transition-ended"))
+    steps = (events_about(data, [period.resource], "action-requested"), events_of(data, "transition-ended"))
     later = ((events, bisect_left(events, after_us, key=time_or_end)) for events in steps)
     return first_of(*(events[index].time_us for events, index in later if index < len(events))) or period.begin_us
 
 
-def unanswered_start_us(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
+def unanswered_start_us(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
     """Return when the last start in a period was requested, if the period has no result for it."""
-    lines_of_starts = _lines_of_starts(incident, resource)
+    lines_of_starts = _lines_of_starts(data, resource)
     index = bisect_right(lines_of_starts, end_us, key=time_or_end)
     last = lines_of_starts[index - 1] if index else None
     if last and last.kind in _REQUEST_KINDS and time_or_end(last) >= begin_us:
@@ -314,13 +314,11 @@ def unanswered_start_us(incident: Incident, resource: str, begin_us: int, end_us
     return None
 
 
-@per_incident
-def _lines_of_starts(incident: Incident, resource: str) -> list[Event]:
+@per_cluster
+def _lines_of_starts(data: ClusterData, resource: str) -> list[Event]:
     """Return the requests and results of a resource's starts in order; within one instant, results come last."""
     starts = (
-        event
-        for event in events_about(incident, [resource], *_REQUEST_KINDS, *_RESULT_KINDS)
-        if event.operation == "start"
+        event for event in events_about(data, [resource], *_REQUEST_KINDS, *_RESULT_KINDS) if event.operation == "start"
     )
     return sorted(starts, key=lambda event: (time_or_end(event), event.kind in _RESULT_KINDS))
 
@@ -333,29 +331,29 @@ class KilledStart(NamedTuple):
     killed_us: int
 
 
-@per_incident
-def killed_starts(incident: Incident, resource: str) -> TimeIndex[KilledStart]:
+@per_cluster
+def killed_starts(data: ClusterData, resource: str) -> TimeIndex[KilledStart]:
     """Return the starts that failed because the systemd unit was killed, indexed by the time of the kill."""
     starts = []
-    by_node = history_of(incident).periods.get(resource, {}) if events_of(incident, "unit-failed") else {}
+    by_node = history_of(data).periods.get(resource, {}) if events_of(data, "unit-failed") else {}
     for periods in by_node.values():
         for before, period in zip([None, *periods], periods, strict=False):
             is_failed_start = period.operation == "start" and period.cause == PeriodCause.FAILURE
             if not is_failed_start or period.begin_us is None:
                 continue
-            request_us = _requested_us(incident, period, before)
-            if request_us and (kill := kill_of_unit(incident, resource, period.node, request_us, period.begin_us)):
+            request_us = _requested_us(data, period, before)
+            if request_us and (kill := kill_of_unit(data, resource, period.node, request_us, period.begin_us)):
                 starts.append(KilledStart(period, request_us, kill.time_us))
     starts.sort(key=lambda start: begin_order(start.period))
     return TimeIndex(starts, lambda start: (start.killed_us, start.killed_us))
 
 
-def _widen_for_maintenance(incident: Incident, begin: Bounds, end: Bounds | None) -> Bounds | None:
+def _widen_for_maintenance(data: ClusterData, begin: Bounds, end: Bounds | None) -> Bounds | None:
     """Widen the end of a run that reaches into maintenance mode: without monitors, nothing proves that it ran."""
     until_us = end.earliest_us if end else END_OF_TIME
     if until_us is None:
         return end
-    for span in cluster_maintenance(incident):
+    for span in cluster_maintenance(data):
         has_begun = (span.begin.earliest_us or END_OF_TIME) < until_us
         has_ended = span.end is not None and (span.end.latest_us or END_OF_TIME) < until_us
         if has_begun and not has_ended:
@@ -363,18 +361,18 @@ def _widen_for_maintenance(incident: Incident, begin: Bounds, end: Bounds | None
     return end
 
 
-@per_incident
-def _requests_by_action(incident: Incident, resource: str) -> dict[tuple[str | None, str | None], list[Event]]:
+@per_cluster
+def _requests_by_action(data: ClusterData, resource: str) -> dict[tuple[str | None, str | None], list[Event]]:
     return grouped(
-        events_about(incident, [resource], *_REQUEST_KINDS), lambda event: (event.node or event.writer, event.operation)
+        events_about(data, [resource], *_REQUEST_KINDS), lambda event: (event.node or event.writer, event.operation)
     )
 
 
-@per_incident
-def _results_by_node(incident: Incident, resource: str) -> dict[str | None, list[Event]]:
-    return grouped(results_of(incident, resource), lambda event: event.node)
+@per_cluster
+def _results_by_node(data: ClusterData, resource: str) -> dict[str | None, list[Event]]:
+    return grouped(results_of(data, resource), lambda event: event.node)
 
 
-@per_incident
-def _unit_exit_sources(incident: Incident) -> set[Source]:
-    return {Source(event.file, event.line) for event in events_of(incident, "unit-failed", "unit-stopped")}
+@per_cluster
+def _unit_exit_sources(data: ClusterData) -> set[Source]:
+    return {Source(event.file, event.line) for event in events_of(data, "unit-failed", "unit-stopped")}

@@ -6,7 +6,7 @@ and kernel/hung_task.c of Linux.
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import TimeIndex, distinct_events, events_of, logged_by, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
@@ -42,10 +42,10 @@ class Hang(NamedTuple):
     signs: tuple[Event, ...]  # of HANG_EVENT_KINDS
 
 
-@per_incident
-def stalls(incident: Incident) -> list[Fact]:
+@per_cluster
+def stalls(data: ClusterData) -> list[Fact]:
     """Return when a machine or its cluster daemon did not run.  Overlapping reports are one stall."""
-    events = distinct_events(events_of(incident, "process-paused", "cpu-stuck", "late-heartbeat"))
+    events = distinct_events(events_of(data, "process-paused", "cpu-stuck", "late-heartbeat"))
     by_node = grouped(map(_stall_fact, filter(_is_stall, events)), lambda fact: fact.node)
     runs = (run for reports in by_node.values() for run in in_runs(reports, _overlaps))
     return sorted_with_ids(max(run, key=stall_seconds) for run in runs)
@@ -88,57 +88,57 @@ def _reported_us(stall: Fact) -> int:
     return (stall.end and stall.end.earliest_us) or 0
 
 
-@per_incident
-def _stalls_by_report_time(incident: Incident) -> TimeIndex[Fact]:
-    with_node = (stall for stall in stalls(incident) if stall.node)
+@per_cluster
+def _stalls_by_report_time(data: ClusterData) -> TimeIndex[Fact]:
+    with_node = (stall for stall in stalls(data) if stall.node)
     return TimeIndex(with_node, lambda stall: (_reported_us(stall), _reported_us(stall)))
 
 
-def _longest_by_node(incident: Incident, first_us: int, last_us: int) -> dict[str | None, Fact]:
-    reported = _stalls_by_report_time(incident).overlapping(first_us, last_us)
+def _longest_by_node(data: ClusterData, first_us: int, last_us: int) -> dict[str | None, Fact]:
+    reported = _stalls_by_report_time(data).overlapping(first_us, last_us)
     return {stall.node: stall for stall in sorted(reported, key=stall_seconds)}
 
 
-def stall_before(incident: Incident, departure: Departure, node: str | None) -> Fact | None:
+def stall_before(data: ClusterData, departure: Departure, node: str | None) -> Fact | None:
     """Return the longest stall of `node` that can explain a departure."""
-    return _longest_by_node(incident, departure.time_us - STALL_REPORTED, departure.time_us + ONE_MOMENT).get(node)
+    return _longest_by_node(data, departure.time_us - STALL_REPORTED, departure.time_us + ONE_MOMENT).get(node)
 
 
-def stall_of_reporter(incident: Incident, departure: Departure) -> Fact | None:
+def stall_of_reporter(data: ClusterData, departure: Departure) -> Fact | None:
     """Return the stall of the only node that reported a loss, unless it saw the lost node again after that stall."""
     writers = {event.writer for event in departure.reports}
-    stall = stall_before(incident, departure, writers.pop()) if len(writers) == 1 else None
+    stall = stall_before(data, departure, writers.pop()) if len(writers) == 1 else None
     if stall is None:
         return None
-    states = logged_by(incident, stall.node, _reported_us(stall) + 1, departure.time_us, "node-state")
+    states = logged_by(data, stall.node, _reported_us(stall) + 1, departure.time_us, "node-state")
     was_seen = any(event.node == departure.node and event.value in ("member", "active", "up") for event in states)
     return None if was_seen else stall
 
 
-def stalls_of_split(incident: Incident, partition: Partition) -> list[Fact]:
+def stalls_of_split(data: ClusterData, partition: Partition) -> list[Fact]:
     """Return the longest stall of each node that began before a split was noticed, and can explain it."""
     last_us = (partition.end_us or partition.begin_us) + CAUSE_TO_SPLIT
-    longest = _longest_by_node(incident, partition.begin_us - CAUSE_TO_SPLIT, last_us)
+    longest = _longest_by_node(data, partition.begin_us - CAUSE_TO_SPLIT, last_us)
     return [stall for stall in longest.values() if order_of(stall) <= partition.begin_us]
 
 
-def hung_nodes(incident: Incident) -> list[Fact]:
+def hung_nodes(data: ClusterData) -> list[Fact]:
     """Return when nodes hung."""
-    return [hang.fact for hang in hangs(incident)]
+    return [hang.fact for hang in hangs(data)]
 
 
-@per_incident
-def hangs(incident: Incident) -> list[Hang]:
+@per_cluster
+def hangs(data: ClusterData) -> list[Hang]:
     """Return the hangs in order of time."""
-    if not events_of(incident, *HANG_EVENT_KINDS):
+    if not events_of(data, *HANG_EVENT_KINDS):
         return []
     timeouts = sorted(
-        (failure for failure in failures(incident) if failure.timed_out and failure.node and failure.time_us),
+        (failure for failure in failures(data) if failure.timed_out and failure.node and failure.time_us),
         key=time_or_end,
     )
     by_node = grouped(timeouts, lambda failure: failure.node)
     runs = (run for on_node in by_node.values() for run in in_runs(on_node, _is_soon_after))
-    fact_by_hang = {hang: hang.fact for run in runs if (hang := _hang_from_timeouts(incident, run))}
+    fact_by_hang = {hang: hang.fact for run in runs if (hang := _hang_from_timeouts(data, run))}
     return [hang._replace(fact=fact) for hang, fact in with_ids_by_key(fact_by_hang).items()]
 
 
@@ -146,12 +146,12 @@ def _is_soon_after(run: list[Failure], failure: Failure) -> bool:
     return follows_within(run[-1], failure, TIMEOUTS_TOGETHER)
 
 
-def _hang_from_timeouts(incident: Incident, timeouts: list[Failure]) -> Hang | None:
+def _hang_from_timeouts(data: ClusterData, timeouts: list[Failure]) -> Hang | None:
     if len({failure.resource for failure in timeouts}) == 1:
         return None
     times = known_times(timeouts)
     node, first_us, last_us = timeouts[0].node, times[0], times[-1]
-    signs = logged_by(incident, node, first_us - IO_ERROR_TO_TIMEOUT, last_us + HANG_REPORTED, *HANG_EVENT_KINDS)
+    signs = logged_by(data, node, first_us - IO_ERROR_TO_TIMEOUT, last_us + HANG_REPORTED, *HANG_EVENT_KINDS)
     unkillable = {event.resource for event in signs if event.kind == "process-unkillable"}
     if len(unkillable) <= 1 and all(event.kind == "process-unkillable" for event in signs):
         return None

@@ -1,28 +1,28 @@
 """Finds the planned stop from which a resource did not come back when it was told to start."""
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds
 
 
-def planned_stop_before(incident: Incident, outage: Fact) -> Fact | None:
+def planned_stop_before(data: ClusterData, outage: Fact) -> Fact | None:
     """Return the intended downtime that an outage continues, with no run in between."""
     if outage.kind is not FactKind.DOWN or outage.node is not None:
         return None
-    return _stops_by_end(incident).get((outage.resource, outage.begin))
+    return _stops_by_end(data).get((outage.resource, outage.begin))
 
 
-def since_planned_stop(incident: Incident, outage: Fact) -> Fact:
+def since_planned_stop(data: ClusterData, outage: Fact) -> Fact:
     """Return an outage extended back to the planned stop that it continues, if any."""
-    stop = planned_stop_before(incident, outage)
+    stop = planned_stop_before(data, outage)
     return outage._replace(begin=stop.begin) if stop else outage
 
 
-@per_incident
-def _stops_by_end(incident: Incident) -> dict[tuple[str | None, Bounds], Fact]:
-    outages = facts_of(incident, FactKind.DOWN)
+@per_cluster
+def _stops_by_end(data: ClusterData) -> dict[tuple[str | None, Bounds], Fact]:
+    outages = facts_of(data, FactKind.DOWN)
     return {
         (fact.resource, fact.end): fact for fact in outages if fact.how in INTENDED_DOWNTIME and fact.node and fact.end
     }

@@ -20,7 +20,7 @@ from ha_report.fleet.tables import BundleRow
 from ha_report.knowledge.site import SiteFiles, using_files
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.times import named_zone
 
 UNKNOWN = "unknown"  # cluster and month of a bundle that could not be read
@@ -95,29 +95,27 @@ def _without_rows(task: Task, contents: BundleDigest | None, *, known: bool = Fa
 def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> AnalysedBundle:
     zone = named_zone(task.zone) if task.zone else None
     # One process, as the other cores analyse other bundles.
-    with read_incident([str(path)], zone, lambda _line: None, jobs=1) as (incident, problems):
-        findings, mask = findings_of(incident), Mask(incident)
-        losses = mask(rehearsal_of(incident, with_resources=False))
+    with read_cluster_data([str(path)], zone, lambda _line: None, jobs=1) as (data, problems):
+        findings, mask = findings_of(data), Mask(data)
+        losses = mask(rehearsal_of(data, with_resources=False))
         # Mask these before the failure signatures are derived from them.
-        findings, incident.failed_operations, incident.inputs = mask(
-            (findings, incident.failed_operations, incident.inputs)
-        )
+        findings, data.failed_operations, data.inputs = mask((findings, data.failed_operations, data.inputs))
         analysed = _without_rows(task, contents)
-        analysed.cluster = incident_rows.cluster_label(incident)
-        analysed.month = incident_rows.month_of(incident)
+        analysed.cluster = incident_rows.cluster_label(data)
+        analysed.month = incident_rows.month_of(data)
         analysed.rows = incident_rows.rows_of(
-            with_original_lines(incident),
-            in_original_lines(findings, incident.line_maps),
+            with_original_lines(data),
+            in_original_lines(findings, data.line_maps),
             analysed.cluster,
             contents.sha256,
         )
         analysed.rows["node_losses"] = incident_rows.node_loss_rows(losses, contents.sha256)
         plain_problems = tuple(line.replace(str(path), task.name) for line in problems)
         analysed.rows["bundles"] = [
-            incident_rows.bundle_row(incident, findings, contents)._replace(source=task.name, problems=plain_problems)
+            incident_rows.bundle_row(data, findings, contents)._replace(source=task.name, problems=plain_problems)
         ]
         # Caches of the rules keep the incident alive, so its data is removed.
-        vars(incident).clear()
+        vars(data).clear()
     return analysed
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report import __version__
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, known_nodes
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import COMPLETE, FailedOperation, base_name
@@ -43,18 +43,16 @@ _ADDRESSES_AND_NUMBERS = lazy_compile(
 )
 
 
-def rows_of(incident: Incident, findings: Sequence[Finding], cluster: str, bundle: str) -> dict[str, list[NamedTuple]]:
+def rows_of(data: ClusterData, findings: Sequence[Finding], cluster: str, bundle: str) -> dict[str, list[NamedTuple]]:
     """Return the rows of all tables except `bundles`."""
     return {
         "failed_operations": [
-            _failed_operation_row(incident, failed, cluster, bundle) for failed in incident.failed_operations
+            _failed_operation_row(data, failed, cluster, bundle) for failed in data.failed_operations
         ],
-        "findings": [
-            _finding_row(incident, finding, rank, cluster, bundle) for rank, finding in enumerate(findings, 1)
-        ],
-        "events": list(_event_count_rows(incident, bundle)),
-        "inputs": list(_input_rows(incident, bundle)),
-        "versions": [VersionRow(bundle, *version) for version in versions_of(incident)],
+        "findings": [_finding_row(data, finding, rank, cluster, bundle) for rank, finding in enumerate(findings, 1)],
+        "events": list(_event_count_rows(data, bundle)),
+        "inputs": list(_input_rows(data, bundle)),
+        "versions": [VersionRow(bundle, *version) for version in versions_of(data)],
     }
 
 
@@ -81,12 +79,12 @@ def node_loss_rows(rehearsal: Rehearsal, bundle: str) -> list[NamedTuple]:
     return rows
 
 
-def cluster_label(incident: Incident) -> str:
+def cluster_label(data: ClusterData) -> str:
     """Return the name of the cluster, or the names of its nodes if it has none or a default name."""
-    names = (entry.facts.cluster_name for entry in incident.facts if isinstance(entry.facts, StackFacts))
-    name = incident.cluster.name or next(filter(None, names), None)
+    names = (entry.facts.cluster_name for entry in data.facts if isinstance(entry.facts, StackFacts))
+    name = data.cluster.name or next(filter(None, names), None)
     if not name or name in DEFAULT_CLUSTER_NAMES:
-        nodes = sorted(known_nodes(incident))
+        nodes = sorted(known_nodes(data))
         more = f"+{len(nodes) - MAX_NODES} more" if len(nodes) > MAX_NODES else ""
         name = "+".join(nodes[:MAX_NODES]) + more or "unknown"
     return _shorten_label(name)
@@ -101,44 +99,42 @@ def _shorten_label(label: str) -> str:
     return label if beginning == label else f"{beginning}~{_short_hash(label)}"
 
 
-def month_of(incident: Incident) -> str:
+def month_of(data: ClusterData) -> str:
     """Return the month of the last known time: "2026-11"."""
-    end = utc(incident.window_us[1])
+    end = utc(data.window_us[1])
     return end.strftime("%Y-%m") if end else "unknown"
 
 
-def bundle_row(incident: Incident, findings: Sequence[Finding], contents: BundleDigest) -> BundleRow:
+def bundle_row(data: ClusterData, findings: Sequence[Finding], contents: BundleDigest) -> BundleRow:
     """Return the row of the bundle itself; the caller fills in `source`."""
     severities = [finding.severity for finding in findings]
     gaps = [
-        (gap.end_us - gap.begin_us) / 1e6
-        for gap in corrected_downtimes(incident, downtime(incident))
-        if gap.end_us is not None
+        (gap.end_us - gap.begin_us) / 1e6 for gap in corrected_downtimes(data, downtime(data)) if gap.end_us is not None
     ]
     return BundleRow(
         bundle=contents.sha256,
         source="",
         size_bytes=contents.size_bytes,
         files=contents.files,
-        first_time=utc(incident.window_us[0]),
-        last_time=utc(incident.window_us[1]),
-        nodes=tuple(sorted(known_nodes(incident))),
-        stack=incident.cluster.stack,
-        failed_operations=len(incident.failed_operations),
+        first_time=utc(data.window_us[0]),
+        last_time=utc(data.window_us[1]),
+        nodes=tuple(sorted(known_nodes(data))),
+        stack=data.cluster.stack,
+        failed_operations=len(data.failed_operations),
         errors=severities.count("error"),
         warnings=severities.count("warning"),
         downtime_s=round(sum(gaps), 3),
         verdict=findings[0].title if findings else None,
         verdict_rule=findings[0].rule if findings else None,
-        features=features_of(incident, findings),
-        events=len(incident.event_rows),
+        features=features_of(data, findings),
+        events=len(data.event_rows),
         problems=(),
         error=None,
         program=__version__,
     )
 
 
-def _failed_operation_row(incident: Incident, failed: FailedOperation, cluster: str, bundle: str) -> FailedOperationRow:
+def _failed_operation_row(data: ClusterData, failed: FailedOperation, cluster: str, bundle: str) -> FailedOperationRow:
     second = failed.time.replace(microsecond=0) if failed.time else None
     source = failed.sources[0] if failed.sources else None
     identity = (cluster, failed.node, failed.resource, failed.operation, failed.interval_ms, failed.call, second)
@@ -146,7 +142,7 @@ def _failed_operation_row(incident: Incident, failed: FailedOperation, cluster: 
         bundle=bundle,
         execution=_short_hash(*identity),
         resource=failed.resource,
-        agent=agent_of(incident, failed.resource, failed.agent),
+        agent=agent_of(data, failed.resource, failed.agent),
         operation=failed.operation,
         interval_ms=failed.interval_ms,
         node=failed.node,
@@ -161,7 +157,7 @@ def _failed_operation_row(incident: Incident, failed: FailedOperation, cluster: 
     )
 
 
-def _finding_row(incident: Incident, finding: Finding, rank: int, cluster: str, bundle: str) -> FindingRow:
+def _finding_row(data: ClusterData, finding: Finding, rank: int, cluster: str, bundle: str) -> FindingRow:
     # A finding without a time is about a state, which every bundle shows again; it counts once for the cluster.
     second = finding.time.replace(microsecond=0) if finding.time else None
     identity = (cluster, finding.rule, finding.symptom, finding.resource, finding.node, second)
@@ -177,16 +173,16 @@ def _finding_row(incident: Incident, finding: Finding, rank: int, cluster: str, 
         title=finding.title,
         cause=finding.cause,
         resource=finding.resource,
-        agent=agent_of(incident, finding.resource) if finding.resource else None,
+        agent=agent_of(data, finding.resource) if finding.resource else None,
         node=finding.node,
         time=finding.time,
         references=finding.references,
     )
 
 
-def _event_count_rows(incident: Incident, bundle: str) -> Iterator[EventCountRow]:
+def _event_count_rows(data: ClusterData, bundle: str) -> Iterator[EventCountRow]:
     times: dict[tuple[str, str | None, str | None], list[int | None]] = defaultdict(list)
-    for event in incident.event_rows:
+    for event in data.event_rows:
         times[event.kind, event.node, event.level].append(event.time_us)
     for (kind, node, level), all_times in sorted(times.items(), key=_none_last):
         known = [time_us for time_us in all_times if time_us is not None]
@@ -199,8 +195,8 @@ def _none_last(entry: tuple[tuple[str | None, ...], object]) -> list[tuple[bool,
     return [(name is None, name) for name in entry[0]]
 
 
-def _input_rows(incident: Incident, bundle: str) -> Iterator[InputRow]:
-    for entry in incident.inputs:
+def _input_rows(data: ClusterData, bundle: str) -> Iterator[InputRow]:
+    for entry in data.inputs:
         begin, end = utc(entry.first_time_us), utc(entry.last_time_us)
         yield InputRow(
             bundle,
@@ -221,24 +217,24 @@ def _short_hash(*parts: object) -> str:
     return hashlib.blake2b("\x1f".join(map(str, parts)).encode("utf-8", "surrogateescape"), digest_size=8).hexdigest()
 
 
-def features_of(incident: Incident, findings: Sequence[Finding]) -> tuple[str, ...]:
+def features_of(data: ClusterData, findings: Sequence[Finding]) -> tuple[str, ...]:
     """Return the signature of each error finding and failed operation, sorted.
 
     A signature omits names, addresses and numbers, so that it is equal in clusters with the same cause.
     """
-    names = _names_pattern(incident)
-    signatures = {_finding_signature(incident, finding) for finding in findings if finding.severity == "error"}
-    signatures |= {_failure_signature(incident, failed, names) for failed in incident.failed_operations}
+    names = _names_pattern(data)
+    signatures = {_finding_signature(data, finding) for finding in findings if finding.severity == "error"}
+    signatures |= {_failure_signature(data, failed, names) for failed in data.failed_operations}
     return tuple(sorted(signatures))
 
 
-def _finding_signature(incident: Incident, finding: Finding) -> str:
-    agent = agent_of(incident, finding.resource) if finding.resource else None
+def _finding_signature(data: ClusterData, finding: Finding) -> str:
+    agent = agent_of(data, finding.resource) if finding.resource else None
     return " ".join(filter(None, ["finding", finding.rule, finding.symptom, agent_type(agent)]))
 
 
-def _failure_signature(incident: Incident, failed: FailedOperation, names: re.Pattern[str] | None) -> str:
-    agent = agent_type(agent_of(incident, failed.resource, failed.agent)) or "unknown agent"
+def _failure_signature(data: ClusterData, failed: FailedOperation, names: re.Pattern[str] | None) -> str:
+    agent = agent_type(agent_of(data, failed.resource, failed.agent)) or "unknown agent"
     recurring = "recurring " if failed.interval_ms else ""
     status = failed.status if failed.status and failed.status.lower() != COMPLETE else None
     rc = "-" if failed.rc is None else failed.rc
@@ -248,11 +244,11 @@ def _failure_signature(incident: Incident, failed: FailedOperation, names: re.Pa
     return f"operation {agent} {recurring}{failed.operation} {result}" + reason_suffix
 
 
-def _names_pattern(incident: Incident) -> re.Pattern[str] | None:
+def _names_pattern(data: ClusterData) -> re.Pattern[str] | None:
     """Return an expression for the names of the cluster's nodes and resources."""
-    resources = [base_name(resource.id) for resource in incident.resources]
-    resources += [base_name(failed.resource) for failed in incident.failed_operations]
-    return whole_word_pattern([*known_nodes(incident), *resources])
+    resources = [base_name(resource.id) for resource in data.resources]
+    resources += [base_name(failed.resource) for failed in data.failed_operations]
+    return whole_word_pattern([*known_nodes(data), *resources])
 
 
 def whole_word_pattern(names: Iterable[str]) -> re.Pattern[str] | None:

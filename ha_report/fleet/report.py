@@ -12,7 +12,7 @@ from ha_report.fleet.bundle_sources import local_copy
 from ha_report.fleet.report_page import SCHEMA, WorstCluster, as_json, page_of, render
 from ha_report.fleet.run_query import Filters
 from ha_report.masking.mask import Mask
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.reporting import report_on
 from reports.report_folder import write_error
 from reports.write_report import ReportContents, write_report
@@ -108,8 +108,8 @@ def with_report(
 def _report_on(source: str, logs: str) -> ReportContents | None:
     """Return the report on a bundle; None if it does not exist any more, or is empty."""
     try:
-        with local_copy(source) as path, read_incident([str(path)], None, lambda _line: None) as (incident, _):
-            return report_on(incident, logs=logs)
+        with local_copy(source) as path, read_cluster_data([str(path)], None, lambda _line: None) as (data, _):
+            return report_on(data, logs=logs)
     except NoTemporaryDirectory:
         raise  # a full disk here says nothing about the bundle
     except UserError:

@@ -4,7 +4,7 @@ from bisect import bisect_right
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, logged_about, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
@@ -105,25 +105,25 @@ class Absence(NamedTuple):
         return tuple(sorted({report.writer for report in reports if report.writer} - {self.node}))
 
 
-@per_incident
-def absences(incident: Incident) -> tuple[Absence, ...]:
+@per_cluster
+def absences(data: ClusterData) -> tuple[Absence, ...]:
     """Return the absences of all nodes in order of time."""
-    unsorted = (absence for node in history_of(incident).nodes for absence in absences_of(incident, node))
+    unsorted = (absence for node in history_of(data).nodes for absence in absences_of(data, node))
     return tuple(sorted(unsorted, key=lambda absence: untimed_first(absence.begin)))
 
 
-@per_incident
-def absences_of(incident: Incident, node: str) -> list[Absence]:
+@per_cluster
+def absences_of(data: ClusterData, node: str) -> list[Absence]:
     """Return the absences of a node in order of time."""
-    runs = list(away_periods(incident, node))
+    runs = list(away_periods(data, node))
     end_times = list(absence_end_times(runs))
-    departures = split_by_absence(end_times, _departures_by_node(incident).get(node, []), lambda item: item.time_us)
-    requests = split_by_absence(end_times, fence_requests(incident).get(node, []), lambda item: item.time_us)
-    fenced = split_by_absence(end_times, _fencings_by_node(incident).get(node, []), lambda item: item.end_us)
-    boots = split_by_absence(end_times, boots_by_node(incident).get(node, []), lambda item: item.time_us)
+    departures = split_by_absence(end_times, _departures_by_node(data).get(node, []), lambda item: item.time_us)
+    requests = split_by_absence(end_times, fence_requests(data).get(node, []), lambda item: item.time_us)
+    fenced = split_by_absence(end_times, _fencings_by_node(data).get(node, []), lambda item: item.end_us)
+    boots = split_by_absence(end_times, boots_by_node(data).get(node, []), lambda item: item.time_us)
     node_absences = []
     for number, run in enumerate(runs):
-        ends = tuple(boot_ends(incident)[boot] for boot in boots[number] if boot.time_us >= run.joined_us)
+        ends = tuple(boot_ends(data)[boot] for boot in boots[number] if boot.time_us >= run.joined_us)
         draft = Absence(
             node=node, onset=Onset.UNKNOWN, begin=Bounds(), end=None, halt=Bounds(), periods=run.periods, boots=ends
         )
@@ -133,20 +133,18 @@ def absences_of(incident: Incident, node: str) -> list[Absence]:
             if not is_later(draft.noticed_us, departure.back_us or END_OF_TIME)
         )
         draft = draft._replace(departure=next(current, None))
-        node_absences.append(
-            _with_onset_and_bounds(incident, _with_fencings(draft, requests[number], fenced[number]), run)
-        )
+        node_absences.append(_with_onset_and_bounds(data, _with_fencings(draft, requests[number], fenced[number]), run))
     return node_absences
 
 
-def absence_at(incident: Incident, node: str | None, time_us: int | None) -> Absence | None:
+def absence_at(data: ClusterData, node: str | None, time_us: int | None) -> Absence | None:
     """Return the absence to which a moment belongs: one that lasted then, or the next if it had begun unnoticed.
 
     A moment without a time belongs to the first absence, if that has no time either.
     """
     if not node:
         return None
-    node_absences = absences_of(incident, node)
+    node_absences = absences_of(data, node)
     index = 0 if time_us is None else bisect_right(node_absences, time_us, key=_end_us)
     if index == len(node_absences):
         return None
@@ -157,12 +155,12 @@ def absence_at(incident: Incident, node: str | None, time_us: int | None) -> Abs
     return None
 
 
-def is_view_of_minority(incident: Incident, absence: Absence) -> bool:
+def is_view_of_minority(data: ClusterData, absence: Absence) -> bool:
     """Say whether most nodes were lost at once with no proof that they were down, so the reporters may be cut off."""
-    if absence.onset is not Onset.LOST or absence.fenced or absence.node in remote_nodes(incident):
+    if absence.onset is not Onset.LOST or absence.fenced or absence.node in remote_nodes(data):
         return False
-    nodes = [node for node in history_of(incident).nodes if node not in remote_nodes(incident)]
-    away = (absence_at(incident, node, absence.noticed_us) for node in nodes)
+    nodes = [node for node in history_of(data).nodes if node not in remote_nodes(data)]
+    away = (absence_at(data, node, absence.noticed_us) for node in nodes)
     return 2 * sum(
         absence is not None and absence.onset is Onset.LOST and not absence.fenced for absence in away
     ) > len(nodes)
@@ -193,15 +191,15 @@ def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: lis
     )
 
 
-def _with_onset_and_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Absence:
+def _with_onset_and_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Absence:
     restart_us = _restart_us(absence)
     until_us = first_of(
         restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, just_before_rejoin_us(run)
     )
-    absence = absence._replace(last_sign=last_sign_of_life(incident, absence.node, until_us or END_OF_TIME - 1))
-    absence = absence._replace(onset=_onset(incident, absence, run), end=_end_bounds(incident, absence, run))
-    begin = _begin_bounds(incident, absence, run)
-    return absence._replace(begin=begin, halt=frozen_since(incident, absence.node, begin, _halt_bounds(absence, begin)))
+    absence = absence._replace(last_sign=last_sign_of_life(data, absence.node, until_us or END_OF_TIME - 1))
+    absence = absence._replace(onset=_onset(data, absence, run), end=_end_bounds(data, absence, run))
+    begin = _begin_bounds(data, absence, run)
+    return absence._replace(begin=begin, halt=frozen_since(data, absence.node, begin, _halt_bounds(absence, begin)))
 
 
 def _restart_us(absence: Absence) -> int | None:
@@ -216,14 +214,14 @@ def _last_alive_us(absence: Absence) -> int | None:
     return last_of(absence.last_sign and absence.last_sign.time_us, logged_us)
 
 
-def _onset(incident: Incident, absence: Absence, run: AwayPeriods) -> Onset:
+def _onset(data: ClusterData, absence: Absence, run: AwayPeriods) -> Onset:
     first, departure, fenced = absence.periods[0], absence.departure, absence.fenced
     ending = absence.boots[0].how if absence.boots else ShutdownKind.UNKNOWN
-    if _exited_on_late_fencing_notice(incident, absence, run) or _has_lost_corosync(incident, absence):
+    if _exited_on_late_fencing_notice(data, absence, run) or _has_lost_corosync(data, absence):
         return Onset.LEFT
-    if _was_disconnected_without_quorum(incident, absence):
+    if _was_disconnected_without_quorum(data, absence):
         return Onset.UNKNOWN
-    if first.state == Membership.FENCED and absence.node in remote_nodes(incident):
+    if first.state == Membership.FENCED and absence.node in remote_nodes(data):
         decision = absence.request and absence.request.decision
         was_healthy = decision and decision.reason and "remote connection" not in decision.reason
         return Onset.FENCED if was_healthy else Onset.UNKNOWN
@@ -240,60 +238,58 @@ def _onset(incident: Incident, absence: Absence, run: AwayPeriods) -> Onset:
         return _ONSET_BY_STATE.get(first.state, Onset.UNKNOWN)
     if ending in (ShutdownKind.PANIC, ShutdownKind.WATCHDOG, ShutdownKind.REQUEST):
         return _ONSET_BY_SHUTDOWN[ending]
-    if panic_of(incident, absence.node, departure.time_us, departure.time_us):
+    if panic_of(data, absence.node, departure.time_us, departure.time_us):
         return Onset.PANIC
-    return Onset.ABRUPT if _has_fallen_silent(incident, absence, departure) else Onset.LOST
+    return Onset.ABRUPT if _has_fallen_silent(data, absence, departure) else Onset.LOST
 
 
-def _was_disconnected_without_quorum(incident: Incident, absence: Absence) -> bool:
+def _was_disconnected_without_quorum(data: ClusterData, absence: Absence) -> bool:
     """Say whether a node without quorum stopped its connection to a remote node, which nobody had shut down."""
-    if absence.periods[0].state != Membership.SHUT_DOWN or absence.node not in remote_nodes(incident):
+    if absence.periods[0].state != Membership.SHUT_DOWN or absence.node not in remote_nodes(data):
         return False
     time_us = absence.noticed_us
     if time_us is None:
         return False
-    reports = (logged_by(incident, node, time_us - LONGEST_STOP, time_us, "quorum") for node in absence.observers)
+    reports = (logged_by(data, node, time_us - LONGEST_STOP, time_us, "quorum") for node in absence.observers)
     return any(quorum and quorum[-1].value in ("lost", "non-primary") for quorum in reports)
 
 
-def _has_lost_corosync(incident: Incident, absence: Absence) -> bool:
+def _has_lost_corosync(data: ClusterData, absence: Absence) -> bool:
     """Say whether corosync was stopped while Pacemaker ran, which is not a clean shutdown."""
     if absence.periods[0].state != Membership.SHUT_DOWN or absence.departure is None:
         return False
-    return any(line in corosync_stops_under_pacemaker(incident) for line in absence.departure.proof)
+    return any(line in corosync_stops_under_pacemaker(data) for line in absence.departure.proof)
 
 
-def _exited_on_late_fencing_notice(incident: Incident, absence: Absence, run: AwayPeriods) -> bool:
+def _exited_on_late_fencing_notice(data: ClusterData, absence: Absence, run: AwayPeriods) -> bool:
     """Say whether Pacemaker exited because it heard of its node's fencing only after the boot that followed it."""
     time_us = absence.noticed_us
     if time_us is None:
         return False
-    was_notified = logged_by(incident, absence.node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
-    has_restarted = logged_by(incident, absence.node, time_us - NEW_MEMBERSHIP, time_us, "stack-started")
+    was_notified = logged_by(data, absence.node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
+    has_restarted = logged_by(data, absence.node, time_us - NEW_MEMBERSHIP, time_us, "stack-started")
     if run.before and was_notified and has_restarted:
         return True
     has_just_joined = run.before is not None and is_same_or_later(run.before.begin_us, time_us - ONE_MOMENT)
-    results = logged_about(incident, absence.node, time_us - ONE_MOMENT, time_us, "fencing-result")
+    results = logged_about(data, absence.node, time_us - ONE_MOMENT, time_us, "fencing-result")
     return has_just_joined and absence.periods[0].state == Membership.SHUT_DOWN and any(map(fencing_succeeded, results))
 
 
-def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departure) -> bool:
+def _has_fallen_silent(data: ClusterData, absence: Absence, departure: Departure) -> bool:
     """Say whether the node's own log is there, and ends before the others noticed anything."""
-    last = last_event_logged_by(incident, absence.node, departure.time_us)
+    last = last_event_logged_by(data, absence.node, departure.time_us)
     is_central_log = last is not None and any(report.file == last.file for report in departure.reports)
     # A central log also loses an isolated node.
     has_log = last is not None and not (is_central_log and _restart_us(absence) is None)
     has_log = has_log or (bool(absence.boots) and absence.boots[0].how is ShutdownKind.ABRUPT)
-    silent_us = silent_since(incident, departure)
-    since_us = in_ring_until(incident, departure) or silent_us - ONE_MOMENT
-    has_exit_messages = logged_by(
-        incident, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited"
-    )
-    slack_us = -ROUNDING if absence.node in remote_nodes(incident) else CLOCK_SKEW  # a closed connection shows at once
+    silent_us = silent_since(data, departure)
+    since_us = in_ring_until(data, departure) or silent_us - ONE_MOMENT
+    has_exit_messages = logged_by(data, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited")
+    slack_us = -ROUNDING if absence.node in remote_nodes(data) else CLOCK_SKEW  # a closed connection shows at once
     return has_log and not has_exit_messages and not is_later(_last_alive_us(absence), silent_us + slack_us)
 
 
-def _begin_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
+def _begin_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds:
     first, departure = absence.periods[0], absence.departure
     if absence.onset is Onset.FENCED:
         done_us = absence.fenced.end_us if absence.fenced else None
@@ -303,31 +299,31 @@ def _begin_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bou
         )
     if absence.onset is Onset.LEFT and first.is_exact:
         return at(first.begin_us)
-    if absence.node in remote_nodes(incident) and first.state in (Membership.LOST, Membership.FENCED):
+    if absence.node in remote_nodes(data) and first.state in (Membership.LOST, Membership.FENCED):
         checked_us = None
         if first.begin_us is not None and departure and has_lost_connection(departure.reports):
-            checked_us = last_good_monitor_us(incident, absence.node, first.begin_us)
+            checked_us = last_good_monitor_us(data, absence.node, first.begin_us)
         joined_us = run.before.begin_us if run.before and run.before.state != Membership.UNCLEAN else None
         return within(last_of(checked_us, joined_us), first.begin_us)
     if departure is not None and first.state in (Membership.LOST, Membership.CUT_OFF):
-        silent_us = silent_since(incident, departure)
+        silent_us = silent_since(data, departure)
         if absence.onset in _CRASH_ONSETS:
-            alive_us = last_of(_last_alive_us(absence), in_ring_until(incident, departure))
+            alive_us = last_of(_last_alive_us(absence), in_ring_until(data, departure))
             dead_us = None if is_later(alive_us, silent_us) else silent_us  # its network may have gone first
-            member_us = _in_contact_until(incident, absence, alive_us)
+            member_us = _in_contact_until(data, absence, alive_us)
             return within(member_us, first_of(dead_us, first.begin_us, _restart_us(absence)))
-        seen = last_sign_of_life(incident, absence.node, silent_us) if absence.onset is Onset.LOST else None
-        has_own_log = history_of(incident).times.has_log(absence.node)  # which may go on after it was cut off
+        seen = last_sign_of_life(data, absence.node, silent_us) if absence.onset is Onset.LOST else None
+        has_own_log = history_of(data).times.has_log(absence.node)  # which may go on after it was cut off
         seen_us = None if has_own_log or seen is None else seen.time_us
-        return within(last_of(in_ring_until(incident, departure), seen_us, departure.since_us or None), silent_us)
+        return within(last_of(in_ring_until(data, departure), seen_us, departure.since_us or None), silent_us)
     if first.is_exact and first.state in (Membership.SHUT_DOWN, Membership.LEFT, Membership.LOST, Membership.CUT_OFF):
         return at(first.begin_us)
     if run.before is None or run.before.state != Membership.ONLINE:
         return Bounds(None, first.begin_us)
-    return within(_last_seen_online_us(incident, absence, run.before) or run.before.begin_us, first.begin_us)
+    return within(_last_seen_online_us(data, absence, run.before) or run.before.begin_us, first.begin_us)
 
 
-def _last_seen_online_us(incident: Incident, absence: Absence, online: NodePeriod) -> int | None:
+def _last_seen_online_us(data: ClusterData, absence: Absence, online: NodePeriod) -> int | None:
     """Return until when a node surely was a member, if no line shows when it left."""
     first = absence.periods[0]
     is_unnoticed = first.state in (Membership.BOOTED, Membership.STARTING, Membership.FENCED)
@@ -336,14 +332,14 @@ def _last_seen_online_us(incident: Incident, absence: Absence, online: NodePerio
         return None
     if not first.is_exact:  # a status shows a dead node as online until its loss is noticed
         seen_us = last_of(seen_us - MEMBERSHIP_COMPLETE, online.begin_us)
-    quorum = logged_by(incident, absence.node, online.begin_us or 0, seen_us, "quorum")
+    quorum = logged_by(data, absence.node, online.begin_us or 0, seen_us, "quorum")
     may_be_cut_off = quorum and quorum[-1].value in ("lost", "non-primary")
     if may_be_cut_off and absence.onset in (Onset.UNKNOWN, Onset.ABRUPT):
         seen_us = last_of(quorum[-1].time_us - LONGEST_TOKEN, online.begin_us)
-    return _in_contact_until(incident, absence, seen_us)
+    return _in_contact_until(data, absence, seen_us)
 
 
-def _in_contact_until(incident: Incident, absence: Absence, alive_us: int | None) -> int | None:
+def _in_contact_until(data: ClusterData, absence: Absence, alive_us: int | None) -> int | None:
     """Return until when a node surely was a member.  If its last line reports silence, its network may have gone first."""
     last = absence.last_sign
     if (
@@ -352,7 +348,7 @@ def _in_contact_until(incident: Incident, absence: Absence, alive_us: int | None
         or not (last.kind == "token-lost" or (last.kind, last.value) == ("link-state", "down"))
     ):
         return alive_us
-    in_ring_us = absence.departure and in_ring_until(incident, absence.departure)
+    in_ring_us = absence.departure and in_ring_until(data, absence.departure)
     return min(alive_us, in_ring_us or (last.time_us or alive_us) - LINK_DETECTION_TIME)
 
 
@@ -371,14 +367,14 @@ def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
     )
 
 
-def _end_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds | None:
+def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds | None:
     last, after = absence.periods[-1], run.after
     away_us = last_of(*(period.begin_us for period in absence.periods if period.state != Membership.UNKNOWN))
     if after is None:
         return None if last.state != Membership.UNKNOWN else Bounds(away_us, None)
     if after.begin_us is None or not after.is_exact or last.state == Membership.UNKNOWN:
         return within(away_us, after.begin_us)
-    joins = join_times(incident, absence.node)
+    joins = join_times(data, absence.node)
     index = 0 if absence.noticed_us is None else bisect_right(joins, absence.noticed_us + ROUNDING)
     back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[index : index + 1]), None)
     if back_us is None or abs(back_us - after.begin_us) > LOSS_REPORTED:
@@ -386,11 +382,11 @@ def _end_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bound
     return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it may elect itself first
 
 
-@per_incident
-def _departures_by_node(incident: Incident) -> dict[str, list[Departure]]:
-    return grouped(departures_of_absent(incident), lambda departure: departure.node)
+@per_cluster
+def _departures_by_node(data: ClusterData) -> dict[str, list[Departure]]:
+    return grouped(departures_of_absent(data), lambda departure: departure.node)
 
 
-@per_incident
-def _fencings_by_node(incident: Incident) -> dict[str, list[Fencing]]:
-    return grouped(fencings(incident), lambda fencing: fencing.node)
+@per_cluster
+def _fencings_by_node(data: ClusterData) -> dict[str, list[Fencing]]:
+    return grouped(fencings(data), lambda fencing: fencing.node)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, events_of
 from ha_report.cluster.grouping import Row
 from ha_report.cluster.model.core import Source
@@ -27,29 +27,29 @@ class AwayPeriods(NamedTuple):
     joined_us: int  # when it had last become a member; 0 if that is not known
 
 
-def away_periods(incident: Incident, node: str) -> Iterator[AwayPeriods]:
+def away_periods(data: ClusterData, node: str) -> Iterator[AwayPeriods]:
     """Yield each sequence of periods in which the node was not a member, from the first that proves its absence."""
-    periods = history_of(incident).nodes.get(node, ())
+    periods = history_of(data).nodes.get(node, ())
     indexes = range(len(periods))
     joined_us = 0
-    for is_member, group in groupby(indexes, key=lambda index: _is_member(incident, periods[index])):
+    for is_member, group in groupby(indexes, key=lambda index: _is_member(data, periods[index])):
         run = list(group)
         if is_member:
             if periods[run[0]].is_exact:
                 joined_us = periods[run[0]].begin_us or joined_us
             continue
-        first = next((index for index in run if _begins_absence(incident, periods, index)), None)
+        first = next((index for index in run if _begins_absence(data, periods, index)), None)
         if first is not None:
             after = periods[run[-1] + 1] if run[-1] + 1 < len(periods) else None
             before = periods[first - 1] if first else None
             yield AwayPeriods(before, tuple(periods[first : run[-1] + 1]), after, joined_us)
 
 
-def _is_member(incident: Incident, period: NodePeriod) -> bool:
+def _is_member(data: ClusterData, period: NodePeriod) -> bool:
     """Say whether a node was a member.  In a split with equal sides, the nodes of both sides count as members."""
     if period.state != Membership.CUT_OFF:
         return period.state == Membership.ONLINE
-    splits = _partition_index(incident).overlapping(period.begin_us or 0, period.end_us or END_OF_TIME)
+    splits = _partition_index(data).overlapping(period.begin_us or 0, period.end_us or END_OF_TIME)
     return not any(period.node in _absent_nodes(partition) for partition in splits)
 
 
@@ -59,34 +59,32 @@ def _absent_nodes(partition: Partition) -> tuple[str, ...]:
     return tuple(lost) if len(lost) == 1 and not partition.sides else partition.cut_off
 
 
-def _begins_absence(incident: Incident, periods: Sequence[NodePeriod], index: int) -> bool:
+def _begins_absence(data: ClusterData, periods: Sequence[NodePeriod], index: int) -> bool:
     period = periods[index]
     if period.state == Membership.STARTING:  # a member that starts again had gone down unnoticed
         return (
-            index > 0
-            and periods[index - 1].state == Membership.ONLINE
-            and period.source in _cluster_layer_starts(incident)
+            index > 0 and periods[index - 1].state == Membership.ONLINE and period.source in _cluster_layer_starts(data)
         )
     if period.state == Membership.UNCLEAN:  # a member is unclean, too, while it waits to be fenced
-        return index == len(periods) - 1 and not is_shown_online(incident, period.node)
+        return index == len(periods) - 1 and not is_shown_online(data, period.node)
     if period.state == Membership.BOOTED and index == 0:  # the logs begin with a boot
         return all(later.state != Membership.ONLINE for later in periods)
     return period.state not in _INCONCLUSIVE_STATES
 
 
-def is_shown_online(incident: Incident, node: str) -> bool:
+def is_shown_online(data: ClusterData, node: str) -> bool:
     """Say whether the last status lists a node as "UNCLEAN (online)": a member that is to be fenced."""
-    return any(row.name == node and "(online)" in row.lowercase_state for row in incident.nodes)
+    return any(row.name == node and "(online)" in row.lowercase_state for row in data.nodes)
 
 
-@per_incident
-def _partition_index(incident: Incident) -> TimeIndex[Partition]:
-    return TimeIndex(partitions(incident), lambda item: (item.begin_us, item.end_us or END_OF_TIME))
+@per_cluster
+def _partition_index(data: ClusterData) -> TimeIndex[Partition]:
+    return TimeIndex(partitions(data), lambda item: (item.begin_us, item.end_us or END_OF_TIME))
 
 
-@per_incident
-def _cluster_layer_starts(incident: Incident) -> set[Source]:
-    starts = events_of(incident, "stack-started")
+@per_cluster
+def _cluster_layer_starts(data: ClusterData) -> set[Source]:
+    starts = events_of(data, "stack-started")
     return {
         Source(event.file, event.line)
         for event in starts

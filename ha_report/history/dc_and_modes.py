@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     any_between,
@@ -23,16 +23,16 @@ from ha_report.history.statuses import statuses
 _MODES = ("standby", "maintenance")
 
 
-def node_mode_spans(incident: Incident) -> dict[str, list[Span]]:
+def node_mode_spans(data: ClusterData) -> dict[str, list[Span]]:
     """Return when each node was in standby or maintenance mode, by the scheduler's log and the statuses."""
     changes = [
         (event.time_us, event.node, event.value_text, Source(event.file, event.line))
-        for event in events_of(incident, "online-status")
+        for event in events_of(data, "online-status")
         if event.time_us is not None and event.node
     ]
     changes += [
         (min(status.time_us or END_OF_TIME, END_OF_TIME - 1), node, text.partition(" ")[0], status.source)
-        for status in statuses(incident)
+        for status in statuses(data)
         for node, text in status.node_states.items()
         if text.startswith(ACTIVE_NODE_STATES)
     ]
@@ -46,9 +46,9 @@ def node_mode_spans(incident: Incident) -> dict[str, list[Span]]:
     return dict(by_node)
 
 
-def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> list[Span]:
+def dc_times(data: ClusterData, node: str, periods: Iterable[NodePeriod]) -> list[Span]:
     """Return when a node was the DC, from its log, or without one from the logs of other nodes."""
-    events = events_of(incident, "dc-takeover", "dc-set", "dc-unset")
+    events = events_of(data, "dc-takeover", "dc-set", "dc-unset")
     relevant = [event for event in events if event.writer == node] or [
         event for event in events if event.kind == "dc-set"
     ]
@@ -70,7 +70,7 @@ def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> li
             spans[-1] = spans[-1]._replace(end_us=time_us)
         elif source and not is_dc:
             spans.append(Span(time_us, END_OF_TIME, "dc", source))
-    other_dc_times = [event.time_us for event in timed_events_of(incident, "dc-set", "second-dc") if event.node != node]
+    other_dc_times = [event.time_us for event in timed_events_of(data, "dc-set", "second-dc") if event.node != node]
 
     def is_same_term(run: list[Span], span: Span) -> bool:
         gap_us = span.begin_us - run[-1].end_us

@@ -4,7 +4,7 @@ from bisect import bisect_right
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import constraints, name_and_parent_names
 from ha_report.cluster.config.lookups import (
     CLONES,
@@ -45,72 +45,70 @@ class Flapping(NamedTuple):
     since_us: int
 
 
-def degraded_clones(incident: Incident) -> tuple[Degraded, ...]:
+def degraded_clones(data: ClusterData) -> tuple[Degraded, ...]:
     """Return the clones that run, but are missing on a node that is ready for them."""
     by_clone: dict[str, Degraded] = {}
-    for name in sorted(multi_node_resources(incident)):
-        running = len(resource_location(incident, name).running)
-        if running and is_user_service(incident, name) and history_of(incident).disabled_or_removed(name) is None:
-            clone = next((parent for parent in parents_of(incident, name) if parent.kind in CLONES), None)
+    for name in sorted(multi_node_resources(data)):
+        running = len(resource_location(data, name).running)
+        if running and is_user_service(data, name) and history_of(data).disabled_or_removed(name) is None:
+            clone = next((parent for parent in parents_of(data, name) if parent.kind in CLONES), None)
             clone_max = clone and (clone.meta.get("clone-max") or clone.parameters.get("replicas"))
-            wanted = running + len(list(_nodes_missing_instance(incident, name)))
+            wanted = running + len(list(_nodes_missing_instance(data, name)))
             if clone_max and clone_max.isdecimal():
                 wanted = min(wanted, int(clone_max[:9]))
             if clone:
                 clone_name = clone.id
             else:
-                clone_name = next((row.parent for row in states_of(incident, name) if row.parent), name)
+                clone_name = next((row.parent for row in states_of(data, name) if row.parent), name)
             is_worst_member = clone_name not in by_clone or running < by_clone[clone_name].running
             if running < wanted and is_worst_member:
                 by_clone[clone_name] = Degraded(clone_name, running, wanted)
     return tuple(by_clone.values())
 
 
-def _nodes_missing_instance(incident: Incident, name: str) -> Iterator[str]:
+def _nodes_missing_instance(data: ClusterData, name: str) -> Iterator[str]:
     """Yield the active nodes on which an instance failed, or is stopped though nothing is known to keep it away."""
-    ready = {node.name: node for node in incident.nodes if node.state == "online" and is_node_up(incident, node.name)}
-    failed = {failed.node for failed in failed_by_resource(incident).get(name, ())}
-    may_run_anywhere = _may_run_everywhere(incident, name)
-    for node, period in history_of(incident).last(name).items():
+    ready = {node.name: node for node in data.nodes if node.state == "online" and is_node_up(data, node.name)}
+    failed = {failed.node for failed in failed_by_resource(data).get(name, ())}
+    may_run_anywhere = _may_run_everywhere(data, name)
+    for node, period in history_of(data).last(name).items():
         if node in ready and period.state not in RUNNING_STATES:
             is_remote = not {"remote", "guest"}.isdisjoint(ready[node].roles)
             if period.cause == PeriodCause.FAILURE or node in failed or (may_run_anywhere and not is_remote):
                 yield node
-        elif node in failed and period.state not in RUNNING_STATES and not any(row.state for row in incident.nodes):
+        elif node in failed and period.state not in RUNNING_STATES and not any(row.state for row in data.nodes):
             yield node  # a pasted status may lack the list of nodes
 
 
-def _may_run_everywhere(incident: Incident, name: str) -> bool:
+def _may_run_everywhere(data: ClusterData, name: str) -> bool:
     """Say whether a clone is meant for all nodes: by its configuration, else by a status that lists a stopped instance."""
-    parents = parents_of(incident, name)
+    parents = parents_of(data, name)
     if not parents:
-        rows = states_of(incident, name)
-        is_bundled = any(node.name in {row.node for row in rows} for node in incident.nodes if "guest" in node.roles)
+        rows = states_of(data, name)
+        is_bundled = any(node.name in {row.node for row in rows} for node in data.nodes if "guest" in node.roles)
         return not is_bundled and any(not row.runs for row in rows)
-    if parents[-1].kind == "bundle" or properties_of(incident).get("symmetric-cluster", "").lower() in FALSE:
+    if parents[-1].kind == "bundle" or properties_of(data).get("symmetric-cluster", "").lower() in FALSE:
         return False
-    names = name_and_parent_names(incident, name)
-    return all(row.kind == "order" or names.isdisjoint(row.resources[:1] or names) for row in constraints(incident))
+    names = name_and_parent_names(data, name)
+    return all(row.kind == "order" or names.isdisjoint(row.resources[:1] or names) for row in constraints(data))
 
 
-def flapping_services(incident: Incident) -> tuple[Flapping, ...]:
+def flapping_services(data: ClusterData) -> tuple[Flapping, ...]:
     """Return the resources that run now, but have failed at short intervals up to the end of the files."""
     candidates = (
-        _detect_flapping(incident, name)
-        for name in sorted(history_of(incident).periods)
-        if is_user_service(incident, name)
+        _detect_flapping(data, name) for name in sorted(history_of(data).periods) if is_user_service(data, name)
     )
-    return tuple(flapping for flapping in candidates if flapping and resource_location(incident, flapping.name).runs)
+    return tuple(flapping for flapping in candidates if flapping and resource_location(data, flapping.name).runs)
 
 
-def _detect_flapping(incident: Incident, name: str) -> Flapping | None:
+def _detect_flapping(data: ClusterData, name: str) -> Flapping | None:
     times = sorted(
         period.begin_us
-        for periods in history_of(incident).periods[name].values()
+        for periods in history_of(data).periods[name].values()
         for period in periods
         if period.cause == PeriodCause.FAILURE and period.operation == "monitor" and period.begin_us
     )
-    times = times[bisect_right(times, same_cause_since(incident, name, "monitor") + ROUNDING) :]
+    times = times[bisect_right(times, same_cause_since(data, name, "monitor") + ROUNDING) :]
     first = len(times) - 1
     while first > 0 and times[first] - times[first - 1] <= MAX_FLAPPING_INTERVAL:
         first -= 1
@@ -118,5 +116,5 @@ def _detect_flapping(incident: Incident, name: str) -> Flapping | None:
     if len(run) < _MIN_FAILURES or run[-1] - run[0] < _MIN_FAILURES * SECOND:  # instances of a clone can fail together
         return None
     every_us = (run[-1] - run[0]) // (len(run) - 1)
-    has_calmed_down = is_later(incident.window_us[1], run[-1] + _QUIET_INTERVALS * every_us)
+    has_calmed_down = is_later(data.window_us[1], run[-1] + _QUIET_INTERVALS * every_us)
     return None if has_calmed_down else Flapping(name, len(run), every_us, run[0])

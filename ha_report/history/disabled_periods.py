@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from itertools import pairwise
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_disabled, primitives_in, resource_of
 from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of
 from ha_report.cluster.model.core import Revision, Source
@@ -25,7 +25,7 @@ class _IntentChange(NamedTuple):
     is_exact: bool = True
 
 
-def disabled_or_removed_spans(incident: Incident, results: Iterable[Observation]) -> dict[str, list[Span]]:
+def disabled_or_removed_spans(data: ClusterData, results: Iterable[Observation]) -> dict[str, list[Span]]:
     """Return when each resource was disabled or removed, in order; the latest configuration decides the final state."""
     starts = [
         _IntentChange(result.time_us, result.resource, None, result.source, is_start=True)
@@ -33,12 +33,12 @@ def disabled_or_removed_spans(incident: Incident, results: Iterable[Observation]
         if result.operation == "start" and result.time_us is not None
     ]
     names = {result.resource for result in results if result.state != State.UNKNOWN}
-    changes = [*_changes_in_logs(incident), *_changes_in_statuses(incident, names), *starts]
+    changes = [*_changes_in_logs(data), *_changes_in_statuses(data, names), *starts]
     spans: dict[str, list[Span]] = defaultdict(list)
     for change in sorted(changes, key=lambda change: change.time_us):
         _apply_change(spans[change.resource], change)
-    for name in names | {name for status in statuses(incident) for name in shown_resources(status)}:
-        if not spans[name] and resource_of(incident, name) is not None and is_disabled(incident, name):
+    for name in names | {name for status in statuses(data) for name in shown_resources(status)}:
+        if not spans[name] and resource_of(data, name) is not None and is_disabled(data, name):
             spans[name].append(Span(END_OF_TIME - 1, END_OF_TIME, DISABLED, is_exact=False))  # nothing shows since when
     return {name: resource_spans for name, resource_spans in spans.items() if resource_spans}
 
@@ -57,27 +57,27 @@ def _apply_change(spans: list[Span], change: _IntentChange) -> None:
         )
 
 
-def _changes_in_logs(incident: Incident) -> Iterator[_IntentChange]:
+def _changes_in_logs(data: ClusterData) -> Iterator[_IntentChange]:
     """Yield the changes of the configuration that the logs show."""
-    events = events_of(incident, "target-role-changed", "resource-added", "resource-deleted")
+    events = events_of(data, "target-role-changed", "resource-added", "resource-deleted")
     for event in distinct_events(events):
         if event.time_us is not None and event.resource:
             is_stop = event.value_text.lower() == "stopped"
             what = DISABLED if is_stop else None
             if event.kind == "resource-deleted":
                 what = REMOVED
-            source, names = Source(event.file, event.line), primitives_in(incident, event.resource)
+            source, names = Source(event.file, event.line), primitives_in(data, event.resource)
             if what == REMOVED and names == [event.resource]:  # no configuration has it any longer
-                names += _initial_members(incident).get(event.resource, ())
+                names += _initial_members(data).get(event.resource, ())
             yield from (_IntentChange(event.time_us, name, what, source) for name in names)
 
 
-@per_incident
-def _initial_members(incident: Incident) -> dict[str | None, list[str]]:
+@per_cluster
+def _initial_members(data: ClusterData) -> dict[str | None, list[str]]:
     """Return the primitives with which each group or clone was added: their lines follow its line, without a path."""
     members: dict[str | None, list[str]] = {}
     current: dict[str, list[str]] = {}
-    for event in sorted(events_of(incident, "parent-added", "resource-added"), key=lambda item: (item.file, item.line)):
+    for event in sorted(events_of(data, "parent-added", "resource-added"), key=lambda item: (item.file, item.line)):
         if event.kind == "parent-added":
             members[event.resource] = current[event.file] = []
         elif "/cib/" in event.text:
@@ -87,12 +87,12 @@ def _initial_members(incident: Incident) -> dict[str | None, list[str]]:
     return members
 
 
-def _changes_in_statuses(incident: Incident, names: set[str]) -> Iterator[_IntentChange]:
+def _changes_in_statuses(data: ClusterData, names: set[str]) -> Iterator[_IntentChange]:
     """Yield the changes that statuses show; only consecutive scheduler inputs of one DC date a change exactly."""
-    known_names, lost = set(names), resources_lost_by_rollback(incident)
-    inputs = (status.snapshot for status in statuses(incident) if status.snapshot.input_name)
+    known_names, lost = set(names), resources_lost_by_rollback(data)
+    inputs = (status.snapshot for status in statuses(data) if status.snapshot.input_name)
     exactly_dated = {after.file for before, after in pairwise(inputs) if before.cluster.dc == after.cluster.dc}
-    for status in statuses(incident):
+    for status in statuses(data):
         shown = shown_resources(status)
         known_names |= shown.keys()
         time_us = END_OF_TIME if status.time_us is None else status.time_us
@@ -110,15 +110,15 @@ def _changes_in_statuses(incident: Incident, names: set[str]) -> Iterator[_Inten
             )
 
 
-@per_incident
-def resources_lost_by_rollback(incident: Incident) -> dict[str, tuple[Revision, Revision]]:
+@per_cluster
+def resources_lost_by_rollback(data: ClusterData) -> dict[str, tuple[Revision, Revision]]:
     """Return the resources that disappeared because the cluster went back to an older configuration.
 
     Each maps to the last revision that had it, and the current one.  A deletion would have raised the epoch.
     """
     complete_cibs = [
         (status, revision)
-        for status in statuses(incident)
+        for status in statuses(data)
         if _lists_all_resources(status) and (revision := status.snapshot.revision)
     ]
     last_seen = {

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import Source, base_name
@@ -51,64 +51,64 @@ class Downtime(NamedTuple):
         return utc(self.end_us)
 
 
-@per_incident
-def downtime(incident: Incident) -> tuple[Downtime, ...]:
+@per_cluster
+def downtime(data: ClusterData) -> tuple[Downtime, ...]:
     """Return the times that a service was down after it had run; clones are left out, and so are stops by target-role."""
-    cloned = multi_node_resources(incident)
+    cloned = multi_node_resources(data)
     outages = [
         gap
-        for name, gaps in _gaps_by_resource(incident).items()
+        for name, gaps in _gaps_by_resource(data).items()
         if name not in cloned
         for gap in gaps
         if gap.ran_before
         and gap.begin_us != gap.end_us
         and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
     ]
-    return tuple(sorted(outages, key=lambda gap: (gap.begin_us, run_intervals_of(incident, gap.resource)[0].begin_us)))
+    return tuple(sorted(outages, key=lambda gap: (gap.begin_us, run_intervals_of(data, gap.resource)[0].begin_us)))
 
 
-def downtime_begun_between(incident: Incident, begin_us: int, end_us: int) -> list[Downtime]:
+def downtime_begun_between(data: ClusterData, begin_us: int, end_us: int) -> list[Downtime]:
     """Return the downtime that began between two times."""
-    return _run_ends_and_gap_begins(incident)[1].overlapping(begin_us, end_us)
+    return _run_ends_and_gap_begins(data)[1].overlapping(begin_us, end_us)
 
 
-def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us: int = 0) -> list[Downtime]:
+def downtime_after_leaving(data: ClusterData, node: str, time_us: int, slack_us: int = 0) -> list[Downtime]:
     """Return the downtime of the resources that ran on a node until it left, give or take `slack_us`."""
-    intervals = _run_ends_and_gap_begins(incident)[0].overlapping(time_us - slack_us, time_us + slack_us)
+    intervals = _run_ends_and_gap_begins(data)[0].overlapping(time_us - slack_us, time_us + slack_us)
     names = {interval.resource for interval in intervals if interval.node == node and interval.begin_us < time_us}
     return [
-        gap for gap in downtime_begun_between(incident, time_us - slack_us, time_us + slack_us) if gap.resource in names
+        gap for gap in downtime_begun_between(data, time_us - slack_us, time_us + slack_us) if gap.resource in names
     ]
 
 
-@per_incident
-def _run_ends_and_gap_begins(incident: Incident) -> tuple[TimeIndex[RunInterval], TimeIndex[Downtime]]:
+@per_cluster
+def _run_ends_and_gap_begins(data: ClusterData) -> tuple[TimeIndex[RunInterval], TimeIndex[Downtime]]:
     intervals = TimeIndex(
-        all_run_intervals(incident), lambda interval: (interval.end_us or END_OF_TIME, interval.end_us or END_OF_TIME)
+        all_run_intervals(data), lambda interval: (interval.end_us or END_OF_TIME, interval.end_us or END_OF_TIME)
     )
-    return intervals, TimeIndex(downtime(incident), lambda gap: (gap.begin_us, gap.begin_us))
+    return intervals, TimeIndex(downtime(data), lambda gap: (gap.begin_us, gap.begin_us))
 
 
-@per_incident
-def gaps_of(incident: Incident, resource: str) -> list[Downtime]:
+@per_cluster
+def gaps_of(data: ClusterData, resource: str) -> list[Downtime]:
     """Return all times that a service ran nowhere, in order, as far as the files show when they began and ended."""
-    return [gap for gap in all_gaps_of(incident, resource) if gap.begin_us != gap.end_us]
+    return [gap for gap in all_gaps_of(data, resource) if gap.begin_us != gap.end_us]
 
 
-def all_gaps_of(incident: Incident, resource: str) -> list[Downtime]:
+def all_gaps_of(data: ClusterData, resource: str) -> list[Downtime]:
     """Return the downtime of a service, including gaps of zero length in logs with whole seconds."""
-    return _gaps_by_resource(incident).get(resource, [])
+    return _gaps_by_resource(data).get(resource, [])
 
 
-def is_superseded(incident: Incident, resource: str, time_us: int) -> bool:
+def is_superseded(data: ClusterData, resource: str, time_us: int) -> bool:
     """Say whether later events make what happened to a resource at `time_us` irrelevant to its being stopped now.
 
     It was deleted since, or it ran again and then stopped for another reason than a failure.
     """
     name = base_name(resource)
-    if history_of(incident).disabled_or_removed(name) == REMOVED:
+    if history_of(data).disabled_or_removed(name) == REMOVED:
         return True
-    gaps, intervals = gaps_of(incident, name), run_intervals_of(incident, name)
+    gaps, intervals = gaps_of(data, name), run_intervals_of(data, name)
     is_stopped_otherwise = (
         bool(gaps) and gaps[-1].end_us is None and gaps[-1].cause in (PeriodCause.LOST_NODE, PeriodCause.REQUEST)
     )
@@ -120,40 +120,40 @@ def is_superseded(incident: Incident, resource: str, time_us: int) -> bool:
     )
 
 
-@per_incident
-def _gaps_by_resource(incident: Incident) -> dict[str, list[Downtime]]:
-    history = history_of(incident)
+@per_cluster
+def _gaps_by_resource(data: ClusterData) -> dict[str, list[Downtime]]:
+    history = history_of(data)
     return {
         name: [
             part
-            for gap in _gaps_between_runs(incident, name)
-            for part in _split_by_intent(incident, gap, _intended_stops(incident, name))
+            for gap in _gaps_between_runs(data, name)
+            for part in _split_by_intent(data, gap, _intended_stops(data, name))
         ]
         for name in history.periods
-        if is_user_service(incident, name)
+        if is_user_service(data, name)
     }
 
 
-def _intended_stops(incident: Incident, name: str) -> Sequence[Span]:
+def _intended_stops(data: ClusterData, name: str) -> Sequence[Span]:
     """Return when a resource was disabled or removed, without attempts to restart a unit that had failed to start."""
-    spans = history_of(incident).disabled_spans.get(name, ())
-    for failed in unnoticed_failed_starts(incident).values():
+    spans = history_of(data).disabled_spans.get(name, ())
+    for failed in unnoticed_failed_starts(data).values():
         if failed.resource == name:
             spans = [span for span in spans if span.lasts or not failed.covers(span.begin_us)]
     return spans
 
 
-def _gaps_between_runs(incident: Incident, name: str) -> Iterator[Downtime]:
-    intervals = run_intervals_of(incident, name)
+def _gaps_between_runs(data: ClusterData, name: str) -> Iterator[Downtime]:
+    intervals = run_intervals_of(data, name)
     first_run = intervals[0] if intervals else None
     until_us = first_run.begin_us if first_run else END_OF_TIME
-    if first := _first_sign_of_outage(incident, name, until_us):
-        yield from _gap_until_run(incident, first, first_run, ran_before=False)
+    if first := _first_sign_of_outage(data, name, until_us):
+        yield from _gap_until_run(data, first, first_run, ran_before=False)
     latest: RunInterval | None = None  # the run so far that ends last
     for interval in (*intervals, None):
         after = latest.after if latest else None
         if after and has_exact_begin(after) and (interval is None or _begins_after(interval, after)):
-            yield from _gap_until_run(incident, after, interval, ran_before=True)
+            yield from _gap_until_run(data, after, interval, ran_before=True)
         if interval is not None and (
             latest is None or (interval.end_us or END_OF_TIME) >= (latest.end_us or END_OF_TIME)
         ):
@@ -167,11 +167,11 @@ def _begins_after(interval: RunInterval, after: TimedResourcePeriod) -> bool:
     return interval.begin_us > after.begin_us or (interval.begin_us == after.begin_us and is_stop_and_start)
 
 
-def _first_sign_of_outage(incident: Incident, name: str, before_us: int) -> TimedResourcePeriod | None:
+def _first_sign_of_outage(data: ClusterData, name: str, before_us: int) -> TimedResourcePeriod | None:
     """Return the failure or stop that shows a resource down before its first known run: the logs may begin after its start."""
     signs = [
         period
-        for periods in history_of(incident).periods[name].values()
+        for periods in history_of(data).periods[name].values()
         for period in periods
         if has_exact_begin(period)
         and period.begin_us < before_us
@@ -188,12 +188,12 @@ def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
 
 
 def _gap_until_run(
-    incident: Incident, first: TimedResourcePeriod, interval: RunInterval | None, *, ran_before: bool
+    data: ClusterData, first: TimedResourcePeriod, interval: RunInterval | None, *, ran_before: bool
 ) -> Iterator[Downtime]:
     """Yield the gap from the period `first` to `interval`, unless its end is unknown or the resource turned out to have kept running."""
     name, begin_us = first.resource, first.begin_us
     if interval is None:
-        is_down = is_down_now(incident, name)
+        is_down = is_down_now(data, name)
         if is_down is not False:
             yield Downtime(
                 resource=name,
@@ -209,7 +209,7 @@ def _gap_until_run(
         first.state == State.POSSIBLY_RUNNING and first.end_us == interval.begin_us and interval.node == first.node
     )
     if interval.first.is_exact and not (has_kept_running and interval.first.operation == "monitor"):
-        kind = DOWN if is_observed(incident, name, begin_us, interval.begin_us) else UNSURE
+        kind = DOWN if is_observed(data, name, begin_us, interval.begin_us) else UNSURE
         yield Downtime(
             resource=name,
             begin_us=begin_us,
@@ -221,7 +221,7 @@ def _gap_until_run(
         )
 
 
-def _split_by_intent(incident: Incident, gap: Downtime, disabled_spans: Sequence[Span]) -> Iterator[Downtime]:
+def _split_by_intent(data: ClusterData, gap: Downtime, disabled_spans: Sequence[Span]) -> Iterator[Downtime]:
     """Yield a gap in parts: while the resource was meant to run, and while it was disabled or removed.
 
     The time needed to start a re-enabled resource counts as part of the intended stop, unless a start failed.
@@ -238,7 +238,7 @@ def _split_by_intent(incident: Incident, gap: Downtime, disabled_spans: Sequence
         since_us = begin_us if has_caused_gap else span.begin_us
         if since_us >= END_OF_TIME - 1:
             break
-        has_failed = span.end_us < end_us and _failed_starts(incident, gap.resource).touches(span.end_us, end_us)
+        has_failed = span.end_us < end_us and _failed_starts(data, gap.resource).touches(span.end_us, end_us)
         if has_failed and since_us <= begin_us and span.end_us - begin_us <= RESTART_PAUSE:
             continue  # a restart that failed: the outage began with its stop
         if since_us > begin_us:
@@ -254,8 +254,8 @@ def _split_by_intent(incident: Incident, gap: Downtime, disabled_spans: Sequence
     yield gap._replace(begin_us=begin_us)
 
 
-@per_incident
-def _failed_starts(incident: Incident, name: str) -> TimeIndex[TimedResourcePeriod]:
-    periods = (period for node_periods in history_of(incident).periods[name].values() for period in node_periods)
+@per_cluster
+def _failed_starts(data: ClusterData, name: str) -> TimeIndex[TimedResourcePeriod]:
+    periods = (period for node_periods in history_of(data).periods[name].values() for period in node_periods)
     failed = (period for period in periods if period.cause == PeriodCause.FAILURE and period.operation == "start")
     return TimeIndex(filter(has_begin, failed), lambda period: (period.begin_us, period.begin_us))

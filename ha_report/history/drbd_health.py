@@ -6,7 +6,7 @@ A status output counts if there is one, and otherwise the last state change in t
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, configured_resources
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.configuration import ConfiguredResource, DrbdConnection
@@ -40,33 +40,33 @@ class DrbdCopy(NamedTuple):
     synced_percent: int | None = None  # while it is being synchronized
 
 
-def blocked_devices(incident: Incident) -> tuple[str, ...]:
+def blocked_devices(data: ClusterData) -> tuple[str, ...]:
     """Return the resources that cannot be written to on their Primary."""
-    primaries = (row for _, row in drbd_connections(incident) if row.role == "Primary")
+    primaries = (row for _, row in drbd_connections(data) if row.role == "Primary")
     return tuple(dict.fromkeys(row.device for row in primaries if row.suspended or not row.has_quorum))
 
 
-def degraded_devices(incident: Incident) -> tuple[str, ...]:
+def degraded_devices(data: ClusterData) -> tuple[str, ...]:
     """Return the other resources that are not healthy."""
-    devices = {copy.device for copy in stale_copies(incident)}
-    devices.update(row.device for _, row in unhealthy_connections(incident))
-    devices.update(row.device for _, row in drbd_connections(incident) if row.suspended or not row.has_quorum)
-    logged = (*logged_suspensions(incident), *(loss for loss, regain in quorum_losses(incident) if regain is None))
+    devices = {copy.device for copy in stale_copies(data)}
+    devices.update(row.device for _, row in unhealthy_connections(data))
+    devices.update(row.device for _, row in drbd_connections(data) if row.suspended or not row.has_quorum)
+    logged = (*logged_suspensions(data), *(loss for loss, regain in quorum_losses(data) if regain is None))
     devices.update(event.reason for event in logged if event.reason)
-    return tuple(sorted(devices.difference(blocked_devices(incident))))
+    return tuple(sorted(devices.difference(blocked_devices(data))))
 
 
-def cluster_resource_of(incident: Incident, device: str) -> ConfiguredResource | None:
+def cluster_resource_of(data: ClusterData, device: str) -> ConfiguredResource | None:
     """Return the resource that runs a device. /proc/drbd has only numbers, which are ambiguous if there are several."""
-    by_name = _resources_by_drbd_name(incident)
-    if is_numbered(device) and len(drbd_statuses(incident)) == len(by_name) == 1:
+    by_name = _resources_by_drbd_name(data)
+    if is_numbered(device) and len(drbd_statuses(data)) == len(by_name) == 1:
         return next(iter(by_name.values()))
     return by_name.get(device)
 
 
-@per_incident
-def _resources_by_drbd_name(incident: Incident) -> dict[str | None, ConfiguredResource]:
-    resources = (row for row in configured_resources(incident) if agent_type(row.agent) == "drbd")
+@per_cluster
+def _resources_by_drbd_name(data: ClusterData) -> dict[str | None, ConfiguredResource]:
+    resources = (row for row in configured_resources(data) if agent_type(row.agent) == "drbd")
     return {row.parameters.get("drbd_resource"): row for row in resources}
 
 
@@ -75,94 +75,92 @@ def is_numbered(device: str) -> bool:
     return device.removeprefix("drbd").isdigit()
 
 
-def is_last_copy(incident: Incident, resource: str, node: str) -> bool:
+def is_last_copy(data: ClusterData, resource: str, node: str) -> bool:
     """Say whether a node is known to have no better copy within reach: all others are away, or none is up to date."""
     statuses = []
-    for device, of_device in drbd_statuses(incident).items():
-        owner = cluster_resource_of(incident, device)
+    for device, of_device in drbd_statuses(data).items():
+        owner = cluster_resource_of(data, device)
         if owner is None or owner.id == base_name(resource):
             statuses += of_device
-    if promoted_nodes(incident, resource) or any(status.own.disk == UP_TO_DATE for status in statuses):
+    if promoted_nodes(data, resource) or any(status.own.disk == UP_TO_DATE for status in statuses):
         return False
     if are_all_copies_known(statuses):
         return all(
             status.own.disk in ("Inconsistent", "Diskless", "Failed") for status in statuses if status.node != node
         )
-    others = [name for name in cluster_nodes(incident) if name != node]
-    return bool(others) and all(
-        current_away_periods(incident, name) and not is_node_up(incident, name) for name in others
-    )
+    others = [name for name in cluster_nodes(data) if name != node]
+    return bool(others) and all(current_away_periods(data, name) and not is_node_up(data, name) for name in others)
 
 
-def unhealthy_connections(incident: Incident) -> Iterator[tuple[str | None, DrbdConnection]]:
+def unhealthy_connections(data: ClusterData) -> Iterator[tuple[str | None, DrbdConnection]]:
     """Yield the connections that are not healthy, but for those that wait for a node on which DRBD is not running."""
-    for node, row in drbd_connections(incident):
+    for node, row in drbd_connections(data):
         is_waiting = row.state != STANDALONE and not is_connected(row)
-        if unhealthy_state(row) and not (is_waiting and _is_peer_out_of_service(incident, node, row)):
+        if unhealthy_state(row) and not (is_waiting and _is_peer_out_of_service(data, node, row)):
             yield node, row
 
 
-def _is_peer_out_of_service(incident: Incident, node: str | None, row: DrbdConnection) -> bool:
-    statuses = drbd_statuses(incident)[row.device]
+def _is_peer_out_of_service(data: ClusterData, node: str | None, row: DrbdConnection) -> bool:
+    statuses = drbd_statuses(data)[row.device]
     if any(row not in status.connections and row.peer in (None, status.node) for status in statuses):
         return False
-    idle = {state.name for state in incident.nodes if state.state and "standby" in state.state}
-    if resource := cluster_resource_of(incident, row.device):
-        idle.update(resource_location(incident, resource.id).stopped)
-    peers = [row.peer] if row.peer else [name for name in cluster_nodes(incident) if name != node]
-    return bool(peers) and all(peer in idle or current_away_periods(incident, peer) for peer in peers)
+    idle = {state.name for state in data.nodes if state.state and "standby" in state.state}
+    if resource := cluster_resource_of(data, row.device):
+        idle.update(resource_location(data, resource.id).stopped)
+    peers = [row.peer] if row.peer else [name for name in cluster_nodes(data) if name != node]
+    return bool(peers) and all(peer in idle or current_away_periods(data, peer) for peer in peers)
 
 
-def stale_copies(incident: Incident) -> Iterator[DrbdCopy]:
+def stale_copies(data: ClusterData) -> Iterator[DrbdCopy]:
     """Yield each report of a disk that is not up to date."""
-    for node, row in drbd_connections(incident):
+    for node, row in drbd_connections(data):
         if row.disk not in (UP_TO_DATE, None):
             yield DrbdCopy(row.device, node, row.disk, row.disk_source or row.source, row.synced_percent)
         # DRBD also marks a peer as Outdated when it leaves cleanly, as for a standby.
         if row.peer_disk not in (UP_TO_DATE, None) and is_connected(row):
             yield DrbdCopy(row.device, row.peer, row.peer_disk, row.peer_disk_source or row.source, row.synced_percent)
-    for event in _last_changes(incident, "drbd-peer-disk"):
+    for event in _last_changes(data, "drbd-peer-disk"):
         if event.reason and event.value == "Inconsistent":
             yield DrbdCopy(event.reason, event.node, event.value, Source(event.file, event.line))
 
 
-def logged_suspensions(incident: Incident) -> list[Event]:
+def logged_suspensions(data: ClusterData) -> list[Event]:
     """Return the lines that suspended I/O, and that no line or status has superseded."""
-    changes = _last_changes(incident, "drbd-suspended")
+    changes = _last_changes(data, "drbd-suspended")
     return [event for event in changes if event.value not in ("0", "no")]
 
 
-def quorum_losses(incident: Incident) -> list[tuple[Event, Event | None]]:
+def quorum_losses(data: ClusterData) -> list[tuple[Event, Event | None]]:
     """Return the last logged loss of quorum for each node and resource, with the line that ended it, if any.
 
     A resource that is being taken down loses quorum, too; that does not count.
     """
     open_losses: dict[tuple[str | None, str | None], Event] = {}
     losses: dict[tuple[str | None, str | None], tuple[Event, Event | None]] = {}
-    for event in events_of(incident, "drbd-quorum", "drbd-detached"):
+    for event in events_of(data, "drbd-quorum", "drbd-detached"):
         key = event.writer, event.reason
         if event.value == "no":
             open_losses.setdefault(key, event)
         elif (loss := open_losses.pop(key, None)) and event.value == "yes":
             losses[key] = loss, event
-    losses.update({key: (loss, None) for key, loss in open_losses.items() if _still_holds(incident, loss)})
+    losses.update({key: (loss, None) for key, loss in open_losses.items() if _still_holds(data, loss)})
     return list(losses.values())
 
 
-def _last_changes(incident: Incident, kind: str) -> list[Event]:
+def _last_changes(data: ClusterData, kind: str) -> list[Event]:
     """Return the last state change for each device and peer, if it still holds."""
     last: dict[tuple[str | None, str | None], dict[str | None, Event]] = {}
-    for event in events_of(incident, kind, "drbd-detached"):
+    for event in events_of(data, kind, "drbd-detached"):
         if event.kind == kind:
             last.setdefault((event.writer, event.reason), {})[event.node] = event
         else:
             last.pop((event.writer, event.reason), None)
-    return [event for by_peer in last.values() for event in by_peer.values() if _still_holds(incident, event)]
+    return [event for by_peer in last.values() for event in by_peer.values() if _still_holds(data, event)]
 
 
-def _is_shown_by_status(incident: Incident, change: Event) -> bool:
+def _is_shown_by_status(data: ClusterData, change: Event) -> bool:
     """Say whether a status may show the state that a line has changed. Only a node's own status shows its frozen I/O."""
-    by_device = drbd_statuses(incident)
+    by_device = drbd_statuses(data)
     if change.kind != "drbd-suspended" or not by_device:
         return change.reason in by_device
     # Any device counts: DRBD 8 logs a name, and its status may have only a number.
@@ -170,12 +168,10 @@ def _is_shown_by_status(incident: Incident, change: Event) -> bool:
     return change.writer is None or not nodes or not nodes.isdisjoint((None, change.writer))
 
 
-def _still_holds(incident: Incident, change: Event) -> bool:
+def _still_holds(data: ClusterData, change: Event) -> bool:
     """Say whether no status shows the device, and its node has not gone down since."""
-    if _is_shown_by_status(incident, change):
+    if _is_shown_by_status(data, change):
         return False
     if change.writer is None:
         return True
-    return is_node_up(incident, change.writer) is not False and not has_booted_since(
-        incident, change.writer, change.time_us
-    )
+    return is_node_up(data, change.writer) is not False and not has_booted_since(data, change.writer, change.time_us)

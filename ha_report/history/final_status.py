@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from itertools import combinations
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations, corosync_node_list
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.grouping import grouped
@@ -32,12 +32,12 @@ from ha_report.history.time_bounds import is_later
 _PING = "ping"  # a host outside the cluster that Heartbeat watches
 
 
-def last_status(incident: Incident) -> ClusterStatus | None:
+def last_status(data: ClusterData) -> ClusterStatus | None:
     """Return the status to start from: the last output of crm_mon that lists nodes, else the last of any kind.
 
     If the cluster is split, the side with quorum is preferred.
     """
-    candidates = tuple(status for status in statuses(incident) if not status.snapshot.is_cut_off) or statuses(incident)
+    candidates = tuple(status for status in statuses(data) if not status.snapshot.is_cut_off) or statuses(data)
     crm_mon_outputs = [status for status in candidates if status.snapshot.nodes and not status.is_cib]
     dated = [status for status in crm_mon_outputs if status.time_us is not None]
     if dated and dated[-1].snapshot.cluster.quorum is False:
@@ -52,27 +52,27 @@ def _is_quorate_side(status: ClusterStatus, last: ClusterStatus) -> bool:
     return set(View("", status.snapshot).members).isdisjoint(View("", last.snapshot).members)
 
 
-def final_node_states(incident: Incident) -> list[NodeState]:
+def final_node_states(data: ClusterData) -> list[NodeState]:
     """Return the nodes with their last state."""
-    status, history = last_status(incident), history_of(incident)
+    status, history = last_status(data), history_of(data)
     if status is not None and status.snapshot.nodes:
-        return [_updated_from_logs(incident, node, status) for node in status.snapshot.nodes]
-    ping_hosts = sorted({event.reason for event in events_of(incident, "ping-node") if event.reason})
+        return [_updated_from_logs(data, node, status) for node in status.snapshot.nodes]
+    ping_hosts = sorted({event.reason for event in events_of(data, "ping-node") if event.reason})
     logged = []
     for name, periods in sorted(history.nodes.items()):
         if periods[-1].state == Membership.UNKNOWN:
             continue
         state = "offline" if periods[-1].state in AWAY_STATES else "online"
-        roles = ("DC",) if name == incident.cluster.dc else ()
+        roles = ("DC",) if name == data.cluster.dc else ()
         logged.append(NodeState(name, state, roles))
-    configured = next((snapshot.nodes for snapshot in reversed(incident.snapshots) if snapshot.nodes), [])
+    configured = next((snapshot.nodes for snapshot in reversed(data.snapshots) if snapshot.nodes), [])
     unseen = [node for node in configured if node.name not in {seen.name for seen in logged}]
     return [*logged, *unseen, *(NodeState(name, _PING, (_PING,)) for name in ping_hosts)]
 
 
-def _updated_from_logs(incident: Incident, node: NodeState, status: ClusterStatus) -> NodeState:
+def _updated_from_logs(data: ClusterData, node: NodeState, status: ClusterStatus) -> NodeState:
     """Return a node of a status, as offline or online if the logs show that it left or came back afterwards."""
-    periods = history_of(incident).nodes.get(node.name)
+    periods = history_of(data).nodes.get(node.name)
     if not periods or not periods[-1].is_exact or not is_later(periods[-1].begin_us, status.order_us):
         return node
     is_away, was_away = periods[-1].state in AWAY_STATES, node.is_offline
@@ -81,12 +81,12 @@ def _updated_from_logs(incident: Incident, node: NodeState, status: ClusterStatu
     return node._replace(state="offline" if is_away else "online")
 
 
-def final_resource_states(incident: Incident, agents: Mapping[str, str]) -> list[ResourceState]:
+def final_resource_states(data: ClusterData, agents: Mapping[str, str]) -> list[ResourceState]:
     """Return a row for each instance that runs, and one for each resource that does not."""
-    status, history = last_status(incident), history_of(incident)
+    status, history = last_status(data), history_of(data)
     status_rows = status.snapshot.resources if status is not None else []
     since_us = status.order_us if status is not None and status_rows else 0
-    configured = next((snapshot.resources for snapshot in reversed(incident.snapshots) if snapshot.resources), [])
+    configured = next((snapshot.resources for snapshot in reversed(data.snapshots) if snapshot.resources), [])
     rows = grouped(status_rows or configured, lambda instance: base_name(instance.id))
     changed_since = {
         result.resource for result in history.results if result.is_logged and (result.time_us or 1) > since_us
@@ -94,19 +94,19 @@ def final_resource_states(incident: Incident, agents: Mapping[str, str]) -> list
     for name in sorted(changed_since - rows.keys()):
         if history.disabled_or_removed(name) != REMOVED:
             rows[name] = [ResourceState(name, agents.get(name))]
-    updated = {name: list(_updated_rows(incident, name, old_rows, since_us)) for name, old_rows in rows.items()}
+    updated = {name: list(_updated_rows(data, name, old_rows, since_us)) for name, old_rows in rows.items()}
     if updated == rows and changed_since <= {base_name(instance.id) for instance in status_rows}:
         return status_rows or configured  # in the order of the status
     return [row for resource_rows in updated.values() for row in resource_rows]
 
 
 def _updated_rows(
-    incident: Incident, name: str, old_rows: list[ResourceState], since_us: int
+    data: ClusterData, name: str, old_rows: list[ResourceState], since_us: int
 ) -> Iterator[ResourceState]:
     """Yield the rows of a resource: those of the status that still hold, and one for each other node that runs it."""
-    last = history_of(incident).last(name)
+    last = history_of(data).last(name)
     kept = [row for row in old_rows if row.runs and _is_unchanged_since(last.get(row.node or ANY_NODE), since_us)]
-    kept = [row for row in kept if (name, row.node) not in unnoticed_failed_starts(incident)]
+    kept = [row for row in kept if (name, row.node) not in unnoticed_failed_starts(data)]
     added = [
         old_rows[0]._replace(
             id=name,
@@ -127,7 +127,7 @@ def _updated_rows(
     elif kept or added:
         yield from (*kept, *added)
     else:
-        role = "Stopped" if is_down_now(incident, name) else None
+        role = "Stopped" if is_down_now(data, name) else None
         yield old_rows[0]._replace(id=name, node=None, role=role, failed=None, blocked=None)
 
 
@@ -162,65 +162,64 @@ class Members(NamedTuple):
         return bool(self.sides)
 
 
-@per_incident
-def members_of(incident: Incident) -> Members:
+@per_cluster
+def members_of(data: ClusterData) -> Members:
     """Return the nodes by the last status, else by the membership that corosync logged and by the configuration."""
-    status = last_status(incident)
+    status = last_status(data)
     has_list = status is not None and bool(status.snapshot.nodes)
     if has_list:
-        names = [node.name for node in incident.nodes]
+        names = [node.name for node in data.nodes]
         logged = configured_count = 0
     else:
-        names = cluster_nodes(incident)
-        logged, configured_count = _logged_member_count(incident), len(corosync_node_list(incident))
-    up = [name for name in names if is_node_up(incident, name)]
-    down = [_node_outage(incident, name) for name in names if name not in up and current_away_periods(incident, name)]
+        names = cluster_nodes(data)
+        logged, configured_count = _logged_member_count(data), len(corosync_node_list(data))
+    up = [name for name in names if is_node_up(data, name)]
+    down = [_node_outage(data, name) for name in names if name not in up and current_away_periods(data, name)]
     online = max(len(up), logged)
-    has_member_count = bool(logged or configured_count) or any(config.nodes for config in configurations(incident))
-    modes = {node.name: node.lowercase_state for node in incident.nodes}
+    has_member_count = bool(logged or configured_count) or any(config.nodes for config in configurations(data))
+    modes = {node.name: node.lowercase_state for node in data.nodes}
     return Members(
         total=max(len(names), configured_count, online + len(down)),
         online=online,
         down=tuple(down),
         standby=tuple(name for name in up if modes.get(name, "").startswith(("standby", "maintenance"))),
-        sides=_split_sides(incident),
-        is_total_known=has_list or (has_member_count and not _has_lost_unnamed_node(incident)),
+        sides=_split_sides(data),
+        is_total_known=has_list or (has_member_count and not _has_lost_unnamed_node(data)),
     )
 
 
-def _has_lost_unnamed_node(incident: Incident) -> bool:
+def _has_lost_unnamed_node(data: ClusterData) -> bool:
     """Say whether a node is away that the logs know only by its id."""
     return any(
-        departure.back_us is None and departure.node not in history_of(incident).nodes
-        for departure in departures(incident)
+        departure.back_us is None and departure.node not in history_of(data).nodes for departure in departures(data)
     )
 
 
-def _node_outage(incident: Incident, name: str) -> NodeOutage:
-    first = current_away_periods(incident, name)[0]
+def _node_outage(data: ClusterData, name: str) -> NodeOutage:
+    first = current_away_periods(data, name)[0]
     since_us = first.begin_us if first.is_exact else None
-    return NodeOutage(name, is_node_up(incident, name) is False, since_us)
+    return NodeOutage(name, is_node_up(data, name) is False, since_us)
 
 
-def _logged_member_count(incident: Incident) -> int:
+def _logged_member_count(data: ClusterData) -> int:
     """Return the size of the last membership logged by a node that is still up; 0 if there is none."""
-    for event in reversed(events_of(incident, "membership", "node-state")):
+    for event in reversed(events_of(data, "membership", "node-state")):
         if event.kind == "node-state" and event.value in ("lost", "dead"):
             break  # it is older than the loss
         lists_members = event.kind == "membership" and "Members[" in event.text
-        if lists_members and event.writer and is_node_up(incident, event.writer):
+        if lists_members and event.writer and is_node_up(data, event.writer):
             return len(event.value_text.split())
     return 0
 
 
-def _split_sides(incident: Incident) -> tuple[tuple[str, ...], ...]:
+def _split_sides(data: ClusterData) -> tuple[tuple[str, ...], ...]:
     """Return the parts of the cluster that are up and still apart; none if it is whole."""
-    for partition in partitions(incident):
+    for partition in partitions(data):
         names = [name for side in partition.sides for name in side]
-        lasts = partition.end_us is None and any(current_away_periods(incident, name) for name in names)
-        if lasts and all(is_node_up(incident, name) for name in names):
+        lasts = partition.end_us is None and any(current_away_periods(data, name) for name in names)
+        if lasts and all(is_node_up(data, name) for name in names):
             return partition.sides
-    for view, other in combinations(last_views(incident), 2):
+    for view, other in combinations(last_views(data), 2):
         if view.contradicts(other) and other.contradicts(view):
             return view.members, other.members
-    return tuple((view.node,) for view in separate_memberships(incident) or ())
+    return tuple((view.node,) for view in separate_memberships(data) or ())

@@ -5,7 +5,7 @@ Sources: `print_simple_status()` and "Active Resources" of tools/crm_mon*.c; `pe
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import ResourceState, Source, base_name
 from ha_report.files.safe_regex import lazy_compile
 
@@ -25,20 +25,20 @@ class HiddenResources(NamedTuple):
     source: Source  # the line with the count
 
 
-@per_incident
-def hidden_resources(incident: Incident) -> HiddenResources | None:
+@per_cluster
+def hidden_resources(data: ClusterData) -> HiddenResources | None:
     """Return the resources that the last status leaves out; None if it lists all, or if failures or another file name them."""
-    return None if incident.failed_operations else _count_hidden(incident)
+    return None if data.failed_operations else _count_hidden(data)
 
 
-def add_failed_and_inactive(incident: Incident) -> None:
+def add_failed_and_inactive(data: ClusterData) -> None:
     """Add to the last status, as stopped, the resources that it leaves out but names among its failed actions."""
-    if (hidden := _count_hidden(incident)) is None:
+    if (hidden := _count_hidden(data)) is None:
         return
-    status = next(snapshot for snapshot in reversed(incident.snapshots) if snapshot.resources)
+    status = next(snapshot for snapshot in reversed(data.snapshots) if snapshot.resources)
     failed = (
         operation
-        for operation in incident.failed_operations
+        for operation in data.failed_operations
         if any(source.file == status.file for source in operation.sources)
     )
     names = {base_name(operation.resource) for operation in failed} - {base_name(row.id) for row in status.resources}
@@ -47,11 +47,11 @@ def add_failed_and_inactive(incident: Incident) -> None:
         status.resources = [*status.resources, *(ResourceState(name, role="Stopped") for name in sorted(names))]
 
 
-def _count_hidden(incident: Incident) -> HiddenResources | None:
-    statuses = [snapshot for snapshot in incident.snapshots if snapshot.resources]
+def _count_hidden(data: ClusterData) -> HiddenResources | None:
+    statuses = [snapshot for snapshot in data.snapshots if snapshot.resources]
     if {snapshot.format for snapshot in statuses} != {"crm_mon-text"}:
         return None
-    lines = incident.quotes.around(Source(statuses[-1].file, 1), 0, _MAX_STATUS_LINES)
+    lines = data.quotes.around(Source(statuses[-1].file, 1), 0, _MAX_STATUS_LINES)
     counts = [(match, line) for line in lines if (match := _CONFIGURED_COUNT.search(line.text))]
     if (
         not counts

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import cluster_events, events_of, timed_events_of
 from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
@@ -25,36 +25,34 @@ class _Recoveries(NamedTuple):
 
 
 def cluster_recovered_after(
-    incident: Incident, source: Source, time_us: int | None, resource: str | None = None
+    data: ClusterData, source: Source, time_us: int | None, resource: str | None = None
 ) -> bool:
     """Say whether the cluster kept working after a line.
 
     It did if it started or promoted `resource` (None: any), ended a transition minutes later, or shows nothing down.
     """
-    last, name = _last_recoveries(incident), resource and base_name(resource)
+    last, name = _last_recoveries(data), resource and base_name(resource)
     if last.lines.get((name, source.file), 0) > source.line:
         return True
     return time_us is not None and max(last.times_us.get(name, 0), last.healthy_us) > time_us
 
 
-def cluster_has_worked(incident: Incident) -> bool:
+def cluster_has_worked(data: ClusterData) -> bool:
     """Say whether the files show the cluster at work: a start, a status in which nothing is down, or minutes of routine."""
-    last = _last_recoveries(incident)
-    first_us = next((event.time_us for event in cluster_events(incident)), None)
+    last = _last_recoveries(data)
+    first_us = next((event.time_us for event in cluster_events(data)), None)
     return None in last.times_us or last.healthy_us > (first_us or 0)
 
 
-def cluster_recovered_after_finding(incident: Incident, finding: Finding) -> bool:
+def cluster_recovered_after_finding(data: ClusterData, finding: Finding) -> bool:
     """Say whether the cluster kept working after the first line that a finding quotes."""
     time_us = None if finding.time is None else microseconds(finding.time)
-    return any(
-        cluster_recovered_after(incident, Source(line.file, line.line), time_us) for line in finding.evidence[:1]
-    )
+    return any(cluster_recovered_after(data, Source(line.file, line.line), time_us) for line in finding.evidence[:1])
 
 
-def is_node_accounted_for(incident: Incident, event: Event) -> bool:
+def is_node_accounted_for(data: ClusterData, event: Event) -> bool:
     """Say whether the other node that a message is about came back after it, or was shut down on request."""
-    nodes = history_of(incident).nodes
+    nodes = history_of(data).nodes
     if event.time_us is None:
         return False
     if is_about_unnamed_dc(event):
@@ -76,17 +74,15 @@ def is_about_unnamed_dc(event: Event) -> bool:
     return event.kind == "dc-dead" and event.node in (None, event.writer)
 
 
-@per_incident
-def _last_recoveries(incident: Incident) -> _Recoveries:
+@per_cluster
+def _last_recoveries(data: ClusterData) -> _Recoveries:
     healthy_times = [
-        event.time_us - MESSAGE_TO_TRANSITION_END for event in events_of(incident, "transition-ended") if event.time_us
+        event.time_us - MESSAGE_TO_TRANSITION_END for event in events_of(data, "transition-ended") if event.time_us
     ]
-    if not has_outage(incident):
-        healthy_times += [
-            snapshot.time_us for snapshot in incident.snapshots if snapshot.resources and snapshot.time_us
-        ]
+    if not has_outage(data):
+        healthy_times += [snapshot.time_us for snapshot in data.snapshots if snapshot.resources and snapshot.time_us]
     last = _Recoveries({}, {}, max(healthy_times, default=0))
-    for event in events_of(incident, "operation-result", "action-requested"):
+    for event in events_of(data, "operation-result", "action-requested"):
         is_result = event.kind == "operation-result"
         if event.operation in ("start", "promote") and event.resource and (event.rc == OcfRc.OK or not is_result):
             names: list[str | None] = [base_name(event.resource)]
@@ -98,12 +94,12 @@ def _last_recoveries(incident: Incident) -> _Recoveries:
     return last
 
 
-def end_of_set_up(incident: Incident) -> int | None:
+def end_of_set_up(data: ClusterData) -> int | None:
     """Return when the first service started in a cluster that began without a configuration; None if there is no such start."""
-    empty_cibs = timed_events_of(incident, "cib-empty")
+    empty_cibs = timed_events_of(data, "cib-empty")
     if not empty_cibs:
         return None
-    first = next((run for run in all_run_intervals(incident) if is_user_service(incident, run.resource)), None)
+    first = next((run for run in all_run_intervals(data) if is_user_service(data, run.resource)), None)
     if first is not None and empty_cibs[0].time_us <= first.begin_us:
         return first.begin_us
     return None

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from operator import attrgetter
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of, logged_by, timed_between
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
@@ -31,9 +31,9 @@ _STACK_START = "stack-started"
 class LogTimes:
     """The times of the nodes' own logs."""
 
-    def __init__(self, incident: Incident) -> None:
-        self._spans = _log_spans_by_node(incident)
-        self._corrected = dict(_corrections(incident))
+    def __init__(self, data: ClusterData) -> None:
+        self._spans = _log_spans_by_node(data)
+        self._corrected = dict(_corrections(data))
 
     def time_of(self, event: Event) -> tuple[int | None, bool]:
         """Return when an event happened, and whether that is exact: the time of a wrong clock is only estimated."""
@@ -66,11 +66,11 @@ class LogTimes:
         return self.covered_until(node, time_us) is not None
 
 
-def _log_spans_by_node(incident: Incident) -> dict[str, list[tuple[int, int]]]:
+def _log_spans_by_node(data: ClusterData) -> dict[str, list[tuple[int, int]]]:
     """Return the times of the logs in which each node's controller writes, in order; logs that touch are joined."""
-    files = {file.path: file for file in incident.inputs}
+    files = {file.path: file for file in data.inputs}
     spans: dict[tuple[str, str], tuple[int, int]] = {}
-    for event in events_of(incident, *CONTROLLER_EVENTS):
+    for event in events_of(data, *CONTROLLER_EVENTS):
         if event.writer and event.time_us is not None:
             key = event.writer, event.file
             first_us = spans[key][0] if key in spans else event.time_us
@@ -94,60 +94,58 @@ def merge_spans(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tup
     return merged
 
 
-def _corrections(incident: Incident) -> Iterator[tuple[tuple[str, int], int]]:
+def _corrections(data: ClusterData) -> Iterator[tuple[tuple[str, int], int]]:
     """Yield file and line of each event that was logged with a wrong clock, and an estimate of its time."""
-    if not events_of(incident, _STACK_START):
+    if not events_of(data, _STACK_START):
         return
-    for departure in departures(incident):
+    for departure in departures(data):
         yield from (
-            ((event.file, event.line), time_us) for event, time_us in _corrections_before_rejoin(incident, departure)
+            ((event.file, event.line), time_us) for event, time_us in _corrections_before_rejoin(data, departure)
         )
     kinds = (*CONTROLLER_EVENTS, _STACK_START, "stack-stopped", "action-confirmed")
     for events in grouped(
-        timed_between(events_of(incident, *kinds), 0, END_OF_TIME), attrgetter("file", "writer")
+        timed_between(events_of(data, *kinds), 0, END_OF_TIME), attrgetter("file", "writer")
     ).values():
         if any(earlier.line > later.line for earlier, later in pairwise(events)):
             in_order = sorted(distinct_events(events), key=lambda event: event.line)
-            yield from (
-                ((event.file, event.line), time_us) for event, time_us in _corrections_in_log(incident, in_order)
-            )
+            yield from (((event.file, event.line), time_us) for event, time_us in _corrections_in_log(data, in_order))
 
 
-def _corrections_before_rejoin(incident: Incident, departure: Departure) -> Iterator[tuple[TimedEvent, int]]:
+def _corrections_before_rejoin(data: ClusterData, departure: Departure) -> Iterator[tuple[TimedEvent, int]]:
     """Yield what a node logged before the others saw it again, if its clock was some seconds behind theirs.
 
     The offset comes from a membership that both sides logged.  This needs a restart of the node, as the sides of a
     split number their memberships independently.
     """
     node, back_us = departure.node, departure.back_us
-    if back_us is None or not logged_by(incident, node, departure.time_us, back_us, _STACK_START):
+    if back_us is None or not logged_by(data, node, departure.time_us, back_us, _STACK_START):
         return
     peer_memberships = logged_by(
-        incident, departure.reports[0].writer, back_us - ROUNDING, back_us + ROUNDING, "membership"
+        data, departure.reports[0].writer, back_us - ROUNDING, back_us + ROUNDING, "membership"
     )
     rings: dict[str | None, int] = {
         event.value: event.time_us for event in peer_memberships if event.value and "Members[" not in event.text
     }
     node_memberships = logged_by(
-        incident, node, max(departure.time_us, back_us - LOG_LINES_APART), back_us - ONE_MOMENT, "membership"
+        data, node, max(departure.time_us, back_us - LOG_LINES_APART), back_us - ONE_MOMENT, "membership"
     )
     if join := next((event for event in node_memberships if event.value in rings), None):
         offset_us = rings[join.value] - join.time_us
         if join.time_us % SECOND == 0:
             offset_us += SECOND  # rounded up, so that results follow their requests
-        later = logged_by(incident, node, back_us, back_us + offset_us, *CONTROLLER_EVENTS)
-        for event in logged_by(incident, node, join.time_us, back_us - 1, *CONTROLLER_EVENTS):
+        later = logged_by(data, node, back_us, back_us + offset_us, *CONTROLLER_EVENTS)
+        for event in logged_by(data, node, join.time_us, back_us - 1, *CONTROLLER_EVENTS):
             yield event, min([event.time_us + offset_us, *(first.time_us for first in later[:1])])
 
 
-def _corrections_in_log(incident: Incident, events: Sequence[TimedEvent]) -> Iterator[tuple[TimedEvent, int]]:
+def _corrections_in_log(data: ClusterData, events: Sequence[TimedEvent]) -> Iterator[tuple[TimedEvent, int]]:
     """Yield the events of one log that have a wrong time; `events` are in the order of their lines."""
     boot: int | None = None
     for number, event in enumerate(events):
         before = events[number - 1] if number else event
         step_us = before.time_us - event.time_us
         if step_us > LOG_LINES_APART and event.kind == _STACK_START:
-            yield from _corrections_for_slow_clock(incident, before, events[number:])
+            yield from _corrections_for_slow_clock(data, before, events[number:])
         elif step_us > LOG_LINES_APART and boot is not None and _is_same_process(events[boot:number], event):
             earliest = events[boot - 1].time_us if boot else 0
             yield from ((early, max(early.time_us - step_us - 1, earliest)) for early in events[boot:number])
@@ -162,10 +160,10 @@ def _is_same_process(since_boot: Sequence[TimedEvent], event: TimedEvent) -> boo
 
 
 def _corrections_for_slow_clock(
-    incident: Incident, before: TimedEvent, events: Sequence[TimedEvent]
+    data: ClusterData, before: TimedEvent, events: Sequence[TimedEvent]
 ) -> Iterator[tuple[TimedEvent, int]]:
     """Yield the events after a boot with a slow clock, shifted to when the other nodes saw the node again."""
-    return_times = (departure.back_us for departure in departures(incident) if departure.node == before.writer)
+    return_times = (departure.back_us for departure in departures(data) if departure.node == before.writer)
     back_us = next((time_us for time_us in return_times if time_us is not None and time_us > before.time_us), None)
     end = next((number for number, event in enumerate(events) if event.time_us >= before.time_us), None)
     if back_us is None and end is None:

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.changes.model import DELETED, SETTING, Change
 from ha_report.cluster.changes.revisions import saved_configurations
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import TRUE, properties_of, property_source
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by
 from ha_report.cluster.grouping import grouped
@@ -79,22 +79,20 @@ def _is_stale_status(observation: SwitchObservation, last: SwitchObservation) ->
     )
 
 
-@per_incident
-def configuration_changes(incident: Incident) -> tuple[list[Change], int | None]:
+@per_cluster
+def configuration_changes(data: ClusterData) -> tuple[list[Change], int | None]:
     """Return the changes of the configuration, and when it got its first resources."""
-    if not events_of(incident, "cib-diff") and len(saved_configurations(incident)) <= 1:
+    if not events_of(data, "cib-diff") and len(saved_configurations(data)) <= 1:
         return [], None
     from ha_report.cluster.changes.configuration import configuration_history  # noqa: PLC0415 - a paste needs none of it
 
-    return configuration_history(incident)
+    return configuration_history(data)
 
 
-@per_incident
-def changes_of_setting(incident: Incident, *names: str) -> dict[str, list[Change]]:
+@per_cluster
+def changes_of_setting(data: ClusterData, *names: str) -> dict[str, list[Change]]:
     """Return the changes of a setting, which is named as in the crm shell, by the node or resource that has it."""
-    changes = (
-        change for change in configuration_changes(incident)[0] if change.kind == SETTING and change.name in names
-    )
+    changes = (change for change in configuration_changes(data)[0] if change.kind == SETTING and change.name in names)
     return grouped(changes, lambda change: change.subject)
 
 
@@ -106,32 +104,32 @@ def switches_in_changes(changes: Iterable[Change], on: Iterable[str] = TRUE) -> 
         yield switch_in_change(change, is_on=is_on)._replace(is_change=was_on != is_on)
 
 
-@per_incident
-def cluster_maintenance(incident: Incident) -> list[SwitchedOnPeriod]:
+@per_cluster
+def cluster_maintenance(data: ClusterData) -> list[SwitchedOnPeriod]:
     """Return when the whole cluster was in maintenance mode."""
-    observations = list(switches_in_changes(changes_of_setting(incident, "property maintenance-mode").get("", ())))
-    if properties := properties_of(incident):
+    observations = list(switches_in_changes(changes_of_setting(data, "property maintenance-mode").get("", ())))
+    if properties := properties_of(data):
         is_on = properties.get("maintenance-mode", "").lower() in TRUE
         matches_last_change = any(observation.is_on == is_on for observation in observations[-1:])
-        source = property_source(incident, "maintenance-mode")
+        source = property_source(data, "maintenance-mode")
         if not matches_last_change:
-            observations.append(switch_in_status(incident.window_us[1], source, is_on=is_on))
+            observations.append(switch_in_status(data.window_us[1], source, is_on=is_on))
     return switched_on_periods(observations)
 
 
-def was_in_maintenance(incident: Incident, time_us: int) -> bool:
+def was_in_maintenance(data: ClusterData, time_us: int) -> bool:
     """Say whether the cluster was surely in maintenance mode at a time."""
     return any(
         not is_later(span.begin.latest_us, time_us)
         and (span.end is None or is_same_or_later(span.end.earliest_us, time_us))
-        for span in cluster_maintenance(incident)
+        for span in cluster_maintenance(data)
     )
 
 
-def left_resources_running(incident: Incident, shutdown: NodePeriod) -> bool:
+def left_resources_running(data: ClusterData, shutdown: NodePeriod) -> bool:
     """Say whether a node's cluster ended without stopping its resources, as in maintenance mode."""
     time_us = shutdown.begin_us
     if time_us is None:
         return False
-    reports = logged_by(incident, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCK_SKEW, "left-running")
-    return bool(reports) or was_in_maintenance(incident, time_us)
+    reports = logged_by(data, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCK_SKEW, "left-running")
+    return bool(reports) or was_in_maintenance(data, time_us)

@@ -4,7 +4,7 @@ from bisect import bisect_right
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
@@ -71,25 +71,25 @@ class Sighting(NamedTuple):
     boot: Boot | None = None
 
 
-def node_sightings(incident: Incident, times: LogTimes) -> list[Sighting]:
+def node_sightings(data: ClusterData, times: LogTimes) -> list[Sighting]:
     """Return all observations of the cluster's nodes, except unnamed nodes and Heartbeat's ping hosts."""
-    sightings = [*_from_own_logs(incident, times), *_from_peer_logs(incident), *_from_statuses(incident, times)]
-    sightings += _from_corosync_deaths(incident)
-    sightings += _from_any_line(incident, {sighting.node for sighting in sightings})
+    sightings = [*_from_own_logs(data, times), *_from_peer_logs(data), *_from_statuses(data, times)]
+    sightings += _from_corosync_deaths(data)
+    sightings += _from_any_line(data, {sighting.node for sighting in sightings})
     known_names = {sighting.node for sighting in sightings} | {
-        name for configuration in configurations(incident) for name in configuration.nodes
+        name for configuration in configurations(data) for name in configuration.nodes
     }
     # A fencing target need not be a cluster node.
-    sightings += (observed for observed in _from_fencing(incident, times) if observed.node in known_names)
+    sightings += (observed for observed in _from_fencing(data, times) if observed.node in known_names)
     sightings += (
         Sighting(boot.time_us, LOGGED, boot.time_us, node=node, state=Membership.BOOTED, source=boot.source, boot=boot)
-        for node, boots in boots_by_node(incident).items()
+        for node, boots in boots_by_node(data).items()
         for boot in boots
         if node in known_names
     )
-    non_members = {*incident.strangers, *(event.reason for event in events_of(incident, "ping-node"))}
+    non_members = {*data.strangers, *(event.reason for event in events_of(data, "ping-node"))}
     # The others call a node a member as soon as its corosync has joined.
-    cutoff_us = {node: without_pacemaker_since(incident, node) for node in known_names - non_members if " " not in node}
+    cutoff_us = {node: without_pacemaker_since(data, node) for node in known_names - non_members if " " not in node}
     return [
         observed
         for observed in sightings
@@ -102,7 +102,7 @@ def _sighting_from(event: Event, node: str, state: Membership, basis: int, time_
     return Sighting(order_us=time_us or 0, basis=basis, time_us=time_us, node=node, state=state, source=event)
 
 
-def _from_own_logs(incident: Incident, times: LogTimes) -> Iterator[Sighting]:
+def _from_own_logs(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
     """Yield the states that each node's own log shows; lines without a time count as the oldest."""
     states = {
         "stack-started": (Membership.STARTING, LOGGED),
@@ -111,17 +111,17 @@ def _from_own_logs(incident: Incident, times: LogTimes) -> Iterator[Sighting]:
         "dc-takeover": (Membership.ONLINE, MEMBER),
         "dc-set": (Membership.ONLINE, MEMBER),
     }
-    for event in events_of(incident, *states, *CONTROLLER_EVENTS):
+    for event in events_of(data, *states, *CONTROLLER_EVENTS):
         if event.writer:
             state, basis = states.get(event.kind, (Membership.ONLINE, WRITES_LOG))
             yield _sighting_from(event, event.writer, state, basis, times.time_of(event)[0])
-    latest = {event.writer: event for event in events_of(incident, "membership", "stack-started")}
+    latest = {event.writer: event for event in events_of(data, "membership", "stack-started")}
     for node, event in latest.items():
         if node and event.kind == "membership":  # where there is only corosync's log
             yield _sighting_from(event, node, Membership.ONLINE, MEMBER, event.time_us)
-    for file in incident.inputs:
+    for file in data.inputs:
         # A remote node never runs the cluster stack.
-        if file.node and file.marks_stopped_cluster and file.node not in remote_nodes(incident):
+        if file.node and file.marks_stopped_cluster and file.node not in remote_nodes(data):
             yield Sighting(
                 END_OF_TIME,
                 IN_STATUS,
@@ -130,27 +130,27 @@ def _from_own_logs(incident: Incident, times: LogTimes) -> Iterator[Sighting]:
                 state=Membership.OFFLINE,
                 source=Source(file.path, 1),
             )
-    for view in separate_memberships(incident) or ():
+    for view in separate_memberships(data) or ():
         yield Sighting(
             END_OF_TIME, MEMBER_LIST, time_us=None, node=view.node, state=Membership.CUT_OFF, source=view.seen.source
         )
 
 
-def _from_corosync_deaths(incident: Incident) -> Iterator[Sighting]:
+def _from_corosync_deaths(data: ClusterData) -> Iterator[Sighting]:
     """Yield a node as offline when its corosync died, if no other node reports the loss."""
-    for death in corosync_deaths(incident):
+    for death in corosync_deaths(data):
         time_us = death.time_us
-        states = logged_about(incident, death.writer, time_us - LOSS_REPORTED, time_us + LONGEST_TOKEN, "node-state")
+        states = logged_about(data, death.writer, time_us - LOSS_REPORTED, time_us + LONGEST_TOKEN, "node-state")
         if death.writer and not any(event.value in LOST_STATES for event in states):
             yield _sighting_from(death, death.writer, Membership.OFFLINE, LOGGED, time_us)
 
 
-def _from_peer_logs(incident: Incident) -> Iterator[Sighting]:
-    all_departures = departures_of_absent(incident)
+def _from_peer_logs(data: ClusterData) -> Iterator[Sighting]:
+    all_departures = departures_of_absent(data)
     gone_again = {
         (departure.node, departure.time_us) for departure in all_departures if departure.since_us == departure.time_us
     }  # within one second
-    for event in events_of(incident, "node-state", "online-status"):
+    for event in events_of(data, "node-state", "online-status"):
         if event.node and event.value in _ONLINE_WORDS and (event.node, event.time_us) not in gone_again:
             has_joined = event.kind == "node-state" and event.writer not in (None, event.node)
             basis = JOINED if has_joined else MEMBER
@@ -165,43 +165,41 @@ def _from_peer_logs(incident: Incident) -> Iterator[Sighting]:
             yield Sighting(
                 departure.back_us, REJOINED, departure.back_us, departure.node, state=Membership.ONLINE, source=None
             )
-        elif result := _result_after_loss(incident, departure):
+        elif result := _result_after_loss(data, departure):
             yield _sighting_from(result, departure.node, Membership.ONLINE, MEMBER_LIST, result.time_us)
 
 
-def _result_after_loss(incident: Incident, departure: Departure) -> Event | None:
+def _result_after_loss(data: ClusterData, departure: Departure) -> Event | None:
     """Return a later success on a lost remote node: one side of a split can lose it while the other stays connected."""
-    if departure.kind != "lost" or departure.back_us or departure.node not in remote_nodes(incident):
+    if departure.kind != "lost" or departure.back_us or departure.node not in remote_nodes(data):
         return None
     reporters = {report.writer for report in departure.reports}
-    results = logged_about(
-        incident, departure.node, departure.time_us + CLOCK_SKEW, END_OF_TIME - 1, "operation-result"
-    )
+    results = logged_about(data, departure.node, departure.time_us + CLOCK_SKEW, END_OF_TIME - 1, "operation-result")
     return next((result for result in results if result.rc == OcfRc.OK and result.writer not in reporters), None)
 
 
-def _from_fencing(incident: Incident, times: LogTimes) -> Iterator[Sighting]:
-    for event in timed_events_of(incident, "node-unclean"):
+def _from_fencing(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
+    for event in timed_events_of(data, "node-unclean"):
         if event.node:
-            no_quorum = between(events_of(incident, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
+            no_quorum = between(events_of(data, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
             is_partial_view = any(logged.writer == event.writer for logged in no_quorum) or _has_not_seen_peer(
-                incident, event
+                data, event
             )
             if is_partial_view and times.covers(event.node, event.time_us):
                 continue  # the node's own log knows better than a partition without quorum, or a node that has just started
             yield _sighting_from(event, event.node, Membership.UNCLEAN, LOGGED, event.time_us)
-    for fencing in fencings(incident):
+    for fencing in fencings(data):
         since_us = fencing.end_us - FENCING_PENDING  # a status dates it by its result, which can follow the boot
         is_back = fencing.is_from_status_only and logged_by(
-            incident, fencing.node, since_us, fencing.end_us, "stack-started"
+            data, fencing.node, since_us, fencing.end_us, "stack-started"
         )
-        if fencing.succeeded and not (is_back or _is_result_after_restart(incident, fencing)):
+        if fencing.succeeded and not (is_back or _is_result_after_restart(data, fencing)):
             yield _sighting_from(fencing.results[0], fencing.node, Membership.FENCED, LOGGED, fencing.end_us)
 
 
-def _has_not_seen_peer(incident: Incident, event: TimedEvent) -> bool:
+def _has_not_seen_peer(data: ClusterData, event: TimedEvent) -> bool:
     """Say whether the writer of a line has not seen the node that it names since it started."""
-    writer_events = written_by(incident, event.writer, ("node-state", "stack-started"))
+    writer_events = written_by(data, event.writer, ("node-state", "stack-started"))
     earlier = (
         writer_events[index] for index in reversed(range(bisect_right(writer_events, event.time_us, key=time_or_end)))
     )
@@ -209,19 +207,19 @@ def _has_not_seen_peer(incident: Incident, event: TimedEvent) -> bool:
     return last is not None and last.kind == "stack-started"
 
 
-def _is_result_after_restart(incident: Incident, fencing: Fencing) -> bool:
+def _is_result_after_restart(data: ClusterData, fencing: Fencing) -> bool:
     """Say whether a node had already started again, and itself logged the result of its fencing."""
     node, end_us = fencing.node, fencing.end_us
     is_logged = any(result.writer == node and result.time_us == end_us for result in fencing.results)
-    return is_logged and bool(logged_by(incident, node, end_us - NEW_MEMBERSHIP, end_us, "stack-started"))
+    return is_logged and bool(logged_by(data, node, end_us - NEW_MEMBERSHIP, end_us, "stack-started"))
 
 
-def _from_statuses(incident: Incident, times: LogTimes) -> Iterator[Sighting]:
-    for status in statuses(incident):
+def _from_statuses(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
+    for status in statuses(data):
         members = {node for node, text in status.node_states.items() if text.startswith(ACTIVE_NODE_STATES)}
-        cut_off = _cut_off_among(incident, members, status.order_us)
+        cut_off = _cut_off_among(data, members, status.order_us)
         for node, text in status.node_states.items():
-            if node in members and node in remote_nodes(incident) and _is_connecting(status, node):
+            if node in members and node in remote_nodes(data) and _is_connecting(status, node):
                 continue
             state = Membership.CUT_OFF if node in cut_off else _membership_of(text)
             # The node's own log shows that better than a scheduler input, or a status from before the first election.
@@ -236,16 +234,14 @@ def _is_connecting(status: ClusterStatus, node: str) -> bool:
     return any(row.id == node and row.role in ("Starting", "Stopped") for row in status.snapshot.resources)
 
 
-def _cut_off_among(incident: Incident, members: set[str], time_us: int) -> set[str]:
+def _cut_off_among(data: ClusterData, members: set[str], time_us: int) -> set[str]:
     """Return those members of a status that are cut off at its time, if it shows nobody of the other side."""
-    for partition in reversed(partitions(incident)):
+    for partition in reversed(partitions(data)):
         if partition.begin_us <= time_us <= (partition.end_us or END_OF_TIME):
             is_one_side = sum(not members.isdisjoint(side) for side in partition.sides) == 1
             lost = {departure.node for departure in partition.departures}
             fenced = {
-                attempt.node
-                for attempt in fencings_while_away(incident, partition.begin_us, time_us)
-                if attempt.succeeded
+                attempt.node for attempt in fencings_while_away(data, partition.begin_us, time_us) if attempt.succeeded
             }
             cut_off = set(partition.cut_off) or lost & fenced or lost
             return members & cut_off if is_one_side else set()
@@ -261,9 +257,9 @@ def _membership_of(text: str) -> Membership | None:
     )
 
 
-def _from_any_line(incident: Incident, seen: set[str]) -> Iterator[Sighting]:
+def _from_any_line(data: ClusterData, seen: set[str]) -> Iterator[Sighting]:
     """Yield otherwise unknown nodes as online if their daemons logged anything or they ran an operation."""
-    for event in (event for event in incident.event_rows if event.writer not in seen or event.node not in seen):
+    for event in (event for event in data.event_rows if event.writer not in seen or event.node not in seen):
         active = []
         if event.program in _NODE_DAEMONS:
             active.append(event.writer)

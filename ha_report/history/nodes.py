@@ -6,7 +6,7 @@ The log of a node shows when its cluster started and stopped.  That it was lost 
 from collections import defaultdict
 from operator import itemgetter
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import SCHEDULER_INPUT, Source
 from ha_report.cluster.time_tolerances import LOGGING_AFTER_STOP, ROUNDING, STATUS_AGE
 from ha_report.history.log_times import LogTimes
@@ -27,10 +27,10 @@ from ha_report.history.time_bounds import last_of
 _ENDED_BY_ANY_ACTIVITY = {Membership.OFFLINE, Membership.BOOTED}  # any sign of the cluster ends these states
 
 
-def node_periods(incident: Incident, times: LogTimes) -> dict[str, list[NodePeriod]]:
+def node_periods(data: ClusterData, times: LogTimes) -> dict[str, list[NodePeriod]]:
     """Return the states of each node in order of time."""
     recorder = _NodeRecorder(times)
-    for sighting in sorted(node_sightings(incident, times), key=itemgetter(0, 1)):
+    for sighting in sorted(node_sightings(data, times), key=itemgetter(0, 1)):
         recorder.add(sighting)
     return dict(recorder.periods)
 

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Container
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
@@ -66,13 +66,13 @@ StateEvidence = Observation | NodePeriod | Removal | ClusterStatus
 class PeriodRecorder:
     """Begins, confirms and ends periods."""
 
-    def __init__(self, incident: Incident, times: LogTimes, causes: StopCauses) -> None:
+    def __init__(self, data: ClusterData, times: LogTimes, causes: StopCauses) -> None:
         self.periods: dict[str, dict[str, list[ResourcePeriod]]] = {}
-        self._incident = incident
-        self._times, self._causes, self._clones = times, causes, multi_node_resources(incident)
-        self._status_files = {snapshot.file for snapshot in incident.snapshots}
+        self._data = data
+        self._times, self._causes, self._clones = times, causes, multi_node_resources(data)
+        self._status_files = {snapshot.file for snapshot in data.snapshots}
         self._active: dict[str, dict[str, None]] = defaultdict(dict)  # node -> resources that may run there
-        self._failed_starts = unnoticed_failed_starts(incident)
+        self._failed_starts = unnoticed_failed_starts(data)
         self._removed: set[str] = set()
         self._membership: dict[str, Membership] = {}
 
@@ -122,7 +122,7 @@ class PeriodRecorder:
         if period.state in _RESOURCE_STATE_BY_NODE_STATE:
             state, cause = _RESOURCE_STATE_BY_NODE_STATE[period.state]
             is_orderly = period.state in (Membership.SHUT_DOWN, Membership.LEFT)
-            if is_orderly and self._active[period.node] and left_resources_running(self._incident, period):
+            if is_orderly and self._active[period.node] and left_resources_running(self._data, period):
                 state, cause = State.POSSIBLY_RUNNING, None
             for name in list(self._active[period.node]):
                 before = self.periods[name][period.node][-1]

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from operator import itemgetter
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, has_time
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.nodes.departures import Departure, departures
@@ -46,29 +46,29 @@ class History(NamedTuple):
         return spans[-1].what if spans and spans[-1].lasts else None
 
 
-@per_incident
-def history_of(incident: Incident) -> History:
+@per_cluster
+def history_of(data: ClusterData) -> History:
     """Return the history of an incident."""
-    times = LogTimes(incident)
-    results = result_observations(incident, times)
-    results += _results_only_in_cib(incident, results, times)
+    times = LogTimes(data)
+    results = result_observations(data, times)
+    results += _results_only_in_cib(data, results, times)
     nodes, node_modes, unwanted = (
-        node_periods(incident, times),
-        node_mode_spans(incident),
-        disabled_or_removed_spans(incident, results),
+        node_periods(data, times),
+        node_mode_spans(data),
+        disabled_or_removed_spans(data, results),
     )
-    recorder = PeriodRecorder(incident, times, StopCauses(incident, unwanted, node_modes))
-    for _, _, evidence in sorted(_timed_evidence(incident, results, nodes, unwanted), key=itemgetter(0, 1)):
+    recorder = PeriodRecorder(data, times, StopCauses(data, unwanted, node_modes))
+    for _, _, evidence in sorted(_timed_evidence(data, results, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
     return History(recorder.periods, nodes, modes=node_modes, disabled_spans=unwanted, results=timed, times=times)
 
 
-def _results_only_in_cib(incident: Incident, results: Sequence[Observation], times: LogTimes) -> list[Observation]:
+def _results_only_in_cib(data: ClusterData, results: Sequence[Observation], times: LogTimes) -> list[Observation]:
     """Return the operations of lost nodes that a CIB records, and that are later than all that the logs show."""
     recorded = {
         (observation.resource, observation.node, observation.time_us): observation
-        for status in statuses(incident)
+        for status in statuses(data)
         for time_us, observation in with_times(recorded_on_lost_nodes(status))
         if not times.covers(observation.node, time_us)
     }
@@ -80,20 +80,20 @@ def _results_only_in_cib(incident: Incident, results: Sequence[Observation], tim
         observation
         for observation in recorded.values()
         if is_later(
-            recorded_operation_times(incident)[observation.source].earliest_us,
+            recorded_operation_times(data)[observation.source].earliest_us,
             latest.get((observation.resource, observation.node), 0) + CLOCK_SKEW,
         )
     ]
 
 
 def _timed_evidence(
-    incident: Incident,
+    data: ClusterData,
     results: Sequence[Observation],
     nodes: Mapping[str, Sequence[NodePeriod]],
     unwanted: Mapping[str, Sequence[Span]],
 ) -> Iterator[tuple[int, int, StateEvidence]]:
     """Yield all evidence with its time and its order within an instant; a line without a time precedes the last status."""
-    all_statuses = statuses(incident)
+    all_statuses = statuses(data)
     last_us = max((status.order_us for status in all_statuses if not status.is_cib), default=END_OF_TIME)
     status_times = {status.snapshot.file: status.order_us for status in reversed(all_statuses)}  # for undated results
     for result in results:
@@ -101,7 +101,7 @@ def _timed_evidence(
         if not time_us and result.source:
             time_us = status_times.get(result.source.file)
         yield time_us or last_us, 0, result
-    for begin_us, period in _node_changes(incident, nodes):
+    for begin_us, period in _node_changes(data, nodes):
         yield begin_us, 1, period._replace(begin_us=begin_us)
     for name, spans in unwanted.items():
         for span in (span for span in spans if span.what == REMOVED):
@@ -111,11 +111,11 @@ def _timed_evidence(
     yield from ((status.order_us, 3, status) for status in all_statuses)
 
 
-def _node_changes(incident: Incident, nodes: Mapping[str, Sequence[NodePeriod]]) -> Iterator[tuple[int, NodePeriod]]:
+def _node_changes(data: ClusterData, nodes: Mapping[str, Sequence[NodePeriod]]) -> Iterator[tuple[int, NodePeriod]]:
     """Yield each period of a node that has an exact begin, with the time from which it affects the node's resources."""
     lost = {
         (departure.node, departure.time_us): departure
-        for departure in departures(incident)
+        for departure in departures(data)
         if departure.kind in ("lost", "fenced")
     }
     for periods in nodes.values():
@@ -123,7 +123,7 @@ def _node_changes(incident: Incident, nodes: Mapping[str, Sequence[NodePeriod]])
             if not (period.is_exact and period.begin_us):
                 continue
             if departure := lost.get((period.node, period.begin_us)):
-                yield _stopped_answering_us(incident, departure), period
+                yield _stopped_answering_us(data, departure), period
             elif before and before.end_us and period.state == Membership.BOOTED:
                 # What ran on a machine that nobody saw go down ended with its log, which may be hours before the boot.
                 yield before.end_us, period
@@ -131,10 +131,10 @@ def _node_changes(incident: Incident, nodes: Mapping[str, Sequence[NodePeriod]])
                 yield period.begin_us, period
 
 
-def _stopped_answering_us(incident: Incident, departure: Departure) -> int:
+def _stopped_answering_us(data: ClusterData, departure: Departure) -> int:
     """Return from when the services of a lost node count as down: it was silent long before the cluster declared it lost."""
-    last = last_sign_of_life(incident, departure.node, departure.time_us)
-    silent_us = silent_since(incident, departure)
+    last = last_sign_of_life(data, departure.node, departure.time_us)
+    silent_us = silent_since(data, departure)
     if last and has_time(last):
         silent_us = max(silent_us, last.time_us + 1)
     return min(silent_us, departure.time_us)

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import sbd_settings
 from ha_report.cluster.event_lookups import END_OF_TIME, timed_between, written_by
 from ha_report.cluster.model.core import Event, Evidence, Source
@@ -122,27 +122,25 @@ class BootEnd(NamedTuple):
         return self.boot.last_us or self.boot.time_us
 
 
-@per_incident
-def boot_ends(incident: Incident) -> dict[Boot, BootEnd]:
+@per_cluster
+def boot_ends(data: ClusterData) -> dict[Boot, BootEnd]:
     """Return for each boot how the one before it ended."""
-    if not boots_by_node(incident):
+    if not boots_by_node(data):
         return {}
-    departure_by_boot = {
-        boot: departure for departure in departures(incident) if (boot := boot_after(incident, departure))
-    }
+    departure_by_boot = {boot: departure for departure in departures(data) if (boot := boot_after(data, departure))}
     return {
-        boot: _classify_boot_end(incident, boot, departure_by_boot.get(boot))
-        for boots in boots_by_node(incident).values()
+        boot: _classify_boot_end(data, boot, departure_by_boot.get(boot))
+        for boots in boots_by_node(data).values()
         for boot in boots
     }
 
 
-def boot_after(incident: Incident, departure: Departure) -> Boot | None:
+def boot_after(data: ClusterData, departure: Departure) -> Boot | None:
     """Return the first boot of a node that left, if its cluster has not started in between."""
-    starts = written_by(incident, departure.node, ("stack-started",))
+    starts = written_by(data, departure.node, ("stack-started",))
     joined = timed_between(starts, departure.time_us - LONGEST_TOKEN, departure.time_us - EARLIEST_JOIN)
     since_us = max([departure.time_us - LONGEST_TOKEN, departure.since_us, *(start.time_us for start in joined)])
-    boot = next_boot(incident, departure.node, since_us)
+    boot = next_boot(data, departure.node, since_us)
     if boot is None or boot.time_us > (departure.back_us or END_OF_TIME):
         return None
     if timed_between(starts, departure.time_us, boot.time_us - CLOCK_SKEW):
@@ -150,43 +148,43 @@ def boot_after(incident: Incident, departure: Departure) -> Boot | None:
     return boot
 
 
-def boot_end_of(incident: Incident, departure: Departure) -> BootEnd | None:
+def boot_end_of(data: ClusterData, departure: Departure) -> BootEnd | None:
     """Return how the machine of a node that left went down, if it has booted since."""
-    boot = boot_after(incident, departure)
-    return boot_ends(incident)[boot] if boot else None
+    boot = boot_after(data, departure)
+    return boot_ends(data)[boot] if boot else None
 
 
-def _classify_boot_end(incident: Incident, boot: Boot, departure: Departure | None) -> BootEnd:
+def _classify_boot_end(data: ClusterData, boot: Boot, departure: Departure | None) -> BootEnd:
     last = tuple(Source(line.file, line.line) for line in boot.tail[-1:])
-    how = ShutdownKind.ABRUPT if last or _is_end_logged(incident, boot) else ShutdownKind.UNKNOWN
+    how = ShutdownKind.ABRUPT if last or _is_end_logged(data, boot) else ShutdownKind.UNKNOWN
     end = BootEnd(boot, how, departure, last)
-    sbd_reports = _final_sbd_reports(incident, boot)
-    panic = panic_of(incident, boot.node, boot.last_us or boot.time_us, boot.time_us)
+    sbd_reports = _final_sbd_reports(data, boot)
+    panic = panic_of(data, boot.node, boot.last_us or boot.time_us, boot.time_us)
     # sbd can crash the kernel.
     if panic and not ("sysrq" in panic.reason and sbd_reports.keys() & {"reset", "message"}):
         return end._replace(how=ShutdownKind.PANIC, sources=panic.sources, panic=panic)
     if "message" in sbd_reports:
         return end._replace(how=ShutdownKind.FENCING, sources=(sbd_reports["message"],))
-    if lacked := _sbd_reset_reasons(incident, boot, sbd_reports):
+    if lacked := _sbd_reset_reasons(data, boot, sbd_reports):
         return end._replace(
             how=ShutdownKind.WATCHDOG,
             sources=tuple(sbd_reports.values()),
             sbd_problems=lacked,
             is_cause_logged="reset" in sbd_reports,
         )
-    request = _request_before(incident, boot)
-    if (fencing := _fencing_while_running(incident, boot, departure)) and not (request and _clean_shutdown_line(boot)):
+    request = _request_before(data, boot)
+    if (fencing := _fencing_while_running(data, boot, departure)) and not (request and _clean_shutdown_line(boot)):
         return end._replace(how=ShutdownKind.FENCING, sources=fencing.results[:1])
     if request:
         return end._replace(how=ShutdownKind.REQUEST, sources=request.sources, request=request)
     return end
 
 
-def _is_end_logged(incident: Incident, boot: Boot) -> bool:
+def _is_end_logged(data: ClusterData, boot: Boot) -> bool:
     """Say whether a journal of the machine has the last entry that the list of boots gives."""
     if boot.last_us is None:
         return False
-    node_files = (file for file in incident.inputs if file.node == boot.node)
+    node_files = (file for file in data.inputs if file.node == boot.node)
     journals = (file for file in node_files if "journal" in file.path or file.path.endswith("boot_ends.txt"))
     return any(
         file.first_time_us - ROUNDING <= boot.last_us <= file.last_time_us
@@ -195,22 +193,22 @@ def _is_end_logged(incident: Incident, boot: Boot) -> bool:
     )
 
 
-def panic_of(incident: Incident, node: str, alive_us: int, down_us: int) -> Panic | None:
+def panic_of(data: ClusterData, node: str, alive_us: int, down_us: int) -> Panic | None:
     """Return the panic that was saved after a machine was last seen, and at most shortly after it was down."""
-    later = next_boot(incident, node, down_us + LONGEST_TOKEN)
+    later = next_boot(data, node, down_us + LONGEST_TOKEN)
     since_us, until_us = alive_us - LOGGING_AFTER_STOP, down_us + DUMP_SAVED
     if later and later.last_us:
         until_us = min(until_us, later.last_us - LOGGING_AFTER_STOP)
-    panics = system_of(incident, node).panics
+    panics = system_of(data, node).panics
     return next((row for row in panics if row.saved_us is not None and since_us <= row.saved_us <= until_us), None)
 
 
-def _fencing_while_running(incident: Incident, boot: Boot, departure: Departure | None) -> Fencing | None:
+def _fencing_while_running(data: ClusterData, boot: Boot, departure: Departure | None) -> Fencing | None:
     """Return the fencing of a machine that still ran when the others lost it, or decided to fence it."""
     if departure is None:  # it had not joined, and was fenced as unseen
         if not boot.last_us:
             return None
-        near = fencings_while_away(incident, boot.last_us, boot.last_us)
+        near = fencings_while_away(data, boot.last_us, boot.last_us)
         requested = (fencing for fencing in near if fencing.request and fencing.request.time_us < boot.time_us)
         return next(
             (
@@ -223,7 +221,7 @@ def _fencing_while_running(incident: Incident, boot: Boot, departure: Departure 
     if departure.kind not in ("fenced", "cut off") and not is_later(boot.last_us, departure.time_us + CLOCK_SKEW):
         return None
     attempts = fencings_while_away(
-        incident,
+        data,
         max(departure.time_us - LONGEST_TOKEN, departure.since_us),
         departure.back_us or boot.time_us + LONGEST_TOKEN,
     )
@@ -235,14 +233,14 @@ def _fencing_while_running(incident: Incident, boot: Boot, departure: Departure 
     )
 
 
-@per_incident
-def _sbd_events(incident: Incident, node: str) -> list[Event]:
-    return [event for event in incident.event_rows if event.program == "sbd" and event.writer == node]
+@per_cluster
+def _sbd_events(data: ClusterData, node: str) -> list[Event]:
+    return [event for event in data.event_rows if event.program == "sbd" and event.writer == node]
 
 
-def _final_sbd_reports(incident: Incident, boot: Boot) -> dict[str, TimedEvent]:
+def _final_sbd_reports(data: ClusterData, boot: Boot) -> dict[str, TimedEvent]:
     """Return sbd's first line about each problem that it reported in the last minute before the machine went down."""
-    events = timed_between(_sbd_events(incident, boot.node), boot.previous_us, boot.time_us - 1)
+    events = timed_between(_sbd_events(data, boot.node), boot.previous_us, boot.time_us - 1)
     recent = timed_between(events, (boot.last_us or boot.time_us - LONGEST_TOKEN) - LOGGING_AFTER_STOP, boot.time_us)
     sbd_reports = {
         name: event for name, regex in _SBD_MESSAGES.items() for event in reversed(recent) if regex.search(event.text)
@@ -256,7 +254,7 @@ def _final_sbd_reports(incident: Incident, boot: Boot) -> dict[str, TimedEvent]:
     return sbd_reports
 
 
-def _sbd_reset_reasons(incident: Incident, boot: Boot, sbd_reports: Mapping[str, Event]) -> tuple[str, ...]:
+def _sbd_reset_reasons(data: ClusterData, boot: Boot, sbd_reports: Mapping[str, Event]) -> tuple[str, ...]:
     """Return what made sbd stop feeding the watchdog; nothing if it had no reason to."""
     cluster_reasons = tuple(name for name in ("quorum", "corosync", "Pacemaker") if name in sbd_reports)[:1]
     if "disk" in sbd_reports:
@@ -266,7 +264,7 @@ def _sbd_reset_reasons(incident: Incident, boot: Boot, sbd_reports: Mapping[str,
         return "disk", *cluster_reasons
     if "reset" in sbd_reports:
         return cluster_reasons or ("",)
-    settings = sbd_settings(incident, boot.node)
+    settings = sbd_settings(data, boot.node)
     is_diskless = bool(settings) and not ("SBD_DEVICE" in settings and settings["SBD_DEVICE"].value)
     return cluster_reasons if is_diskless and not _clean_shutdown_line(boot) else ()
 
@@ -275,34 +273,34 @@ def _clean_shutdown_line(boot: Boot) -> Source | None:
     return next((Source(line.file, line.line) for line in boot.tail if _CLEAN_SHUTDOWN.search(line.text)), None)
 
 
-def _request_before(incident: Incident, boot: Boot) -> ShutdownRequest | None:
+def _request_before(data: ClusterData, boot: Boot) -> ShutdownRequest | None:
     since_us = boot.previous_us
     if boot.last_us:
         since_us = max(since_us, boot.last_us - LONGEST_SHUTDOWN)
-    request = shutdown_between(incident, boot.node, since_us, boot.time_us)
+    request = shutdown_between(data, boot.node, since_us, boot.time_us)
     line = _clean_shutdown_line(boot)
     if request is None and line and boot.last_us:
         is_reboot = any("eboot" in line.text for line in boot.tail[-20:])
-        return with_requester(incident, boot.node, ShutdownRequest(boot.last_us, is_reboot, (line,)))
+        return with_requester(data, boot.node, ShutdownRequest(boot.last_us, is_reboot, (line,)))
     return request
 
 
-def shutdown_between(incident: Incident, node: str, begin_us: int, end_us: int) -> ShutdownRequest | None:
+def shutdown_between(data: ClusterData, node: str, begin_us: int, end_us: int) -> ShutdownRequest | None:
     """Return the last shutdown of a machine that began in a period, with who asked for it."""
-    stops = timed_between(written_by(incident, node, ("machine-stopping",)), begin_us, end_us)
+    stops = timed_between(written_by(data, node, ("machine-stopping",)), begin_us, end_us)
     if not stops:
         return None
     request = ShutdownRequest(stops[-1].time_us, "reboot" in stops[-1].value_text, (stops[-1],))
-    return with_requester(incident, node, request)
+    return with_requester(data, node, request)
 
 
-def with_requester(incident: Incident, node: str, request: ShutdownRequest) -> ShutdownRequest:
+def with_requester(data: ClusterData, node: str, request: ShutdownRequest) -> ShutdownRequest:
     """Return the shutdown of a machine, or only of its cluster, with who asked for it."""
-    boots = boots_by_node(incident).get(node, ())
+    boots = boots_by_node(data).get(node, ())
     booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=0)
-    lines = list(_lines_before(incident, request, booted_us))
+    lines = list(_lines_before(data, request, booted_us))
     pattern = _REBOOT_COMMAND if request.of_machine else _CLUSTER_STOP_COMMAND
-    requests = [*_shutdown_requests(incident, node, booted_us, request.time_us, pattern)]
+    requests = [*_shutdown_requests(data, node, booted_us, request.time_us, pattern)]
     for time_us, line in lines:
         if (job := _CRON_JOB.search(line.text)) and any(map(pattern.match, _COMMAND_SEPARATOR.split(job["command"]))):
             reason = Phrase("a cron job of {user} ran {command}", user=job["user"], command=job["command"].strip())
@@ -310,15 +308,15 @@ def with_requester(incident: Incident, node: str, request: ShutdownRequest) -> S
     if requests:
         _, reason, source = max(requests, key=lambda item: item[0])
         return request._replace(reason=reason, sources=(source, *request.sources))
-    return _with_likely_requester(incident, request, lines)
+    return _with_likely_requester(data, request, lines)
 
 
 def _with_likely_requester(
-    incident: Incident, request: ShutdownRequest, lines: list[tuple[int, Evidence]]
+    data: ClusterData, request: ShutdownRequest, lines: list[tuple[int, Evidence]]
 ) -> ShutdownRequest:
     """Return a shutdown with the program that announced it; else with the job that was running."""
     for index, (time_us, line) in reversed([*enumerate(lines)]):
-        fields, source = incident.fields_of(line.text), Source(line.file, line.line)
+        fields, source = data.fields_of(line.text), Source(line.file, line.line)
         program, is_near = fields.program or "systemd", time_us >= request.time_us - SHUTDOWN_ANNOUNCED
         if (
             is_near
@@ -340,30 +338,30 @@ def _with_likely_requester(
     return request
 
 
-def _lines_before(incident: Incident, request: ShutdownRequest, booted_us: int) -> Iterator[tuple[int, Evidence]]:
+def _lines_before(data: ClusterData, request: ShutdownRequest, booted_us: int) -> Iterator[tuple[int, Evidence]]:
     """Yield the lines of the last minute before a shutdown with their times, routine ones such as those of cron included."""
     stop = request.sources[0]
-    lines = incident.quotes.line_range(stop.file, max(stop.line - _LINES_BEFORE, 1), stop.line)
+    lines = data.quotes.line_range(stop.file, max(stop.line - _LINES_BEFORE, 1), stop.line)
     dated = [(second, line) for line in lines if (second := second_of_day_in(line.text)) is not None]
     for second, line in dated:
         time_us = request.time_us - (dated[-1][0] - second) % DAY_S * SECOND
-        is_same_host = incident.fields_of(line.text).node == incident.fields_of(dated[-1][1].text).node
+        is_same_host = data.fields_of(line.text).node == data.fields_of(dated[-1][1].text).node
         if time_us >= max(request.time_us - IMMEDIATE_SHUTDOWN_DELAY, booted_us) and is_same_host:
             yield time_us, line
 
 
 def _shutdown_requests(
-    incident: Incident, node: str, booted_us: int, time_us: int, pattern: re.Pattern[str]
+    data: ClusterData, node: str, booted_us: int, time_us: int, pattern: re.Pattern[str]
 ) -> Iterator[tuple[int, Phrase, Source]]:
     """Yield the requests that can have led to a shutdown at a time; shutdown(8) and an upgrade can schedule one."""
     since_us = max(booted_us, time_us - SCHEDULED_SHUTDOWN_DELAY)
-    for event in timed_between(written_by(incident, node, ("shutdown-asked",)), since_us, time_us + ROUNDING):
+    for event in timed_between(written_by(data, node, ("shutdown-asked",)), since_us, time_us + ROUNDING):
         asked_us = event.time_us
         if pattern is _REBOOT_COMMAND and (
             asked_us >= time_us - IMMEDIATE_SHUTDOWN_DELAY or event.value == "reboot-required"
         ):
             yield asked_us, _REQUESTERS[event.value_text], Source(event.file, event.line)
-    for row in system_of(incident, node).sudo_commands:
+    for row in system_of(data, node).sudo_commands:
         if row.time_us is None or not since_us <= row.time_us <= time_us + ROUNDING:
             continue
         match = pattern.match(row.command)

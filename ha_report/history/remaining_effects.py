@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
@@ -47,40 +47,38 @@ _CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")
 _DEPARTED_STATES = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED, Membership.CUT_OFF)
 
 
-def may_still_run(incident: Incident, failure: Failure) -> bool:
+def may_still_run(data: ClusterData, failure: Failure) -> bool:
     """Say whether nothing has settled the state of a resource on a node since it failed there."""
-    location = resource_location(incident, failure.resource)
+    location = resource_location(data, failure.resource)
     return failure.node not in (*location.running, *location.stopped)
 
 
-def is_cleaned_up(incident: Incident, failure: Failure) -> bool:
+def is_cleaned_up(data: ClusterData, failure: Failure) -> bool:
     """Say whether the cluster no longer has a record of a failure, which therefore bans nothing and needs no clean-up."""
-    if history_of(incident).disabled_or_removed(failure.resource) == REMOVED:
+    if history_of(data).disabled_or_removed(failure.resource) == REMOVED:
         return True
     if (last := failure.operations[-1].time) is None:
         return False
-    since_us, cleared = microseconds(last), _last_clean_ups(incident, failure.resource)
+    since_us, cleared = microseconds(last), _last_clean_ups(data, failure.resource)
     if any(cleared.get((failure.node, operation), 0) >= since_us for operation in (None, failure.operation)):
         return True
-    if _last_fenced_us(incident, failure.node) >= since_us:  # the controller then erases the node's records
+    if _last_fenced_us(data, failure.node) >= since_us:  # the controller then erases the node's records
         return True
-    status_us, still_failed = _failures_in_last_status(incident, failure.node)
+    status_us, still_failed = _failures_in_last_status(data, failure.node)
     return status_us > since_us + STATUS_UPDATE_DELAY and failure.resource not in still_failed
 
 
-@per_incident
-def _last_fenced_us(incident: Incident, node: str | None) -> int:
+@per_cluster
+def _last_fenced_us(data: ClusterData, node: str | None) -> int:
     """Return when a node was last fenced; 0 if it never was."""
-    return max(
-        (fencing.end_us for fencing in fencings(incident) if fencing.succeeded and fencing.node == node), default=0
-    )
+    return max((fencing.end_us for fencing in fencings(data) if fencing.succeeded and fencing.node == node), default=0)
 
 
-@per_incident
-def _last_clean_ups(incident: Incident, resource: str) -> dict[tuple[str | None, str | None], int]:
+@per_cluster
+def _last_clean_ups(data: ClusterData, resource: str) -> dict[tuple[str | None, str | None], int]:
     """Return when the failures of a resource were last cleared, by node and operation; None stands for all operations."""
     cleared: dict[tuple[str | None, str | None], int] = {}
-    for event in filter(has_time, events_about(incident, [resource], "resource-cleaned", "fail-count")):
+    for event in filter(has_time, events_about(data, [resource], "resource-cleaned", "fail-count")):
         if event.kind == "resource-cleaned":
             cleared[event.writer, None] = event.time_us
         elif event.value in _CLEARED_COUNT_VALUES:
@@ -88,11 +86,11 @@ def _last_clean_ups(incident: Incident, resource: str) -> dict[tuple[str | None,
     return cleared
 
 
-@per_incident
-def _failures_in_last_status(incident: Incident, node: str | None) -> tuple[int, frozenset[str]]:
+@per_cluster
+def _failures_in_last_status(data: ClusterData, node: str | None) -> tuple[int, frozenset[str]]:
     """Return the time of the last XML status and its failed resources on a node; a text status may be an excerpt."""
     status = next(
-        (candidate for candidate in reversed(statuses(incident)) if candidate.snapshot.format == "crm_mon-xml"), None
+        (candidate for candidate in reversed(statuses(data)) if candidate.snapshot.format == "crm_mon-xml"), None
     )
     if node is None or status is None or status.time_us is None:
         return 0, frozenset()
@@ -100,84 +98,80 @@ def _failures_in_last_status(incident: Incident, node: str | None) -> tuple[int,
         return 0, frozenset()
     files = {
         candidate.snapshot.file
-        for candidate in statuses(incident)
+        for candidate in statuses(data)
         if candidate.order_us >= status.order_us - STATUS_UPDATE_DELAY
     }
     failed = [
-        operation
-        for operation in incident.failed_operations
-        if any(source.file in files for source in operation.sources)
+        operation for operation in data.failed_operations if any(source.file in files for source in operation.sources)
     ]
-    records: tuple[FailedOperation | FailCount, ...] = (*failed, *status.snapshot.fail_counts, *incident.fail_counts)
+    records: tuple[FailedOperation | FailCount, ...] = (*failed, *status.snapshot.fail_counts, *data.fail_counts)
     return status.time_us, frozenset(base_name(record.resource) for record in records if record.node == node)
 
 
-def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | None:
+def end_of_failures(data: ClusterData, failures: Sequence[Failure]) -> int | None:
     """Return when failures were over: they are cleaned up, and their resource has started again.
 
     After a failed monitor, a start on any node counts.  Other operations must have worked again on their own node.
     The failures of a resource that was deleted are over, too, unless it may have been left running.
     """
-    history, name = history_of(incident), failures[0].resource
-    if history.disabled_or_removed(name) == REMOVED and not any(
-        may_still_run(incident, failure) for failure in failures
-    ):
-        last_us = incident.window_us[1]
+    history, name = history_of(data), failures[0].resource
+    if history.disabled_or_removed(name) == REMOVED and not any(may_still_run(data, failure) for failure in failures):
+        last_us = data.window_us[1]
         if last_us is None:
             return None
         return min(history.disabled_spans[name][-1].begin_us, last_us) or None
-    ends = [end_us for failure in failures if (end_us := _end_of_failure(incident, failure))]
-    if len(ends) == len(failures) and name not in _flapping_names(incident):
+    ends = [end_us for failure in failures if (end_us := _end_of_failure(data, failure))]
+    if len(ends) == len(failures) and name not in _flapping_names(data):
         return max(ends)
     return None
 
 
-def _end_of_failure(incident: Incident, failure: Failure) -> int | None:
+def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
     last = failure.operations[-1].time
-    if last is None or not is_cleaned_up(incident, failure):
+    if last is None or not is_cleaned_up(data, failure):
         return None
     failed_us = microseconds(last)
-    recovered_us = recovery_after(incident, failure.resource, failed_us)
-    runs_now = resource_location(incident, failure.resource).runs and not may_still_run(incident, failure)
+    recovered_us = recovery_after(data, failure.resource, failed_us)
+    runs_now = resource_location(data, failure.resource).runs and not may_still_run(data, failure)
     is_earlier_incident = are_apart(
-        incident, failure.operations[-1], failures_of_resource(incident, failure.resource)[-1].first
+        data, failure.operations[-1], failures_of_resource(data, failure.resource)[-1].first
     )
     if not (runs_now or (recovered_us and is_earlier_incident)):
         return None
-    start = next_start(incident, failure.resource, failure.node, failed_us)
+    start = next_start(data, failure.resource, failure.node, failed_us)
     started_us = start.begin_us if start else None
     if failure.is_probe:
-        return started_us or _next_good_probe_us(incident, failure, failed_us)
-    if failure.operation == "monitor" and is_node_up(incident, str(failure.node)) is not False:
-        is_clone = failure.resource in multi_node_resources(incident)
+        return started_us or _next_good_probe_us(data, failure, failed_us)
+    if failure.operation == "monitor" and is_node_up(data, str(failure.node)) is not False:
+        is_clone = failure.resource in multi_node_resources(data)
         return started_us if is_clone else first_of(started_us, recovered_us)
     return started_us
 
 
-def _next_good_probe_us(incident: Incident, failure: Failure, failed_us: int) -> int | None:
-    for result in between(results_of(incident, failure.resource), failed_us + 1, END_OF_TIME):
+def _next_good_probe_us(data: ClusterData, failure: Failure, failed_us: int) -> int | None:
+    for result in between(results_of(data, failure.resource), failed_us + 1, END_OF_TIME):
         if (result.node, result.operation, result.rc) == (failure.node, "monitor", OcfRc.NOT_RUNNING):
             return result.time_us
     return None
 
 
-@per_incident
-def _flapping_names(incident: Incident) -> frozenset[str]:
-    return frozenset(service.name for service in flapping_services(incident))
+@per_cluster
+def _flapping_names(data: ClusterData) -> frozenset[str]:
+    return frozenset(service.name for service in flapping_services(data))
 
 
-def membership_after(incident: Incident, node: str | None, time_us: int | None) -> NodePeriod | None:
+def membership_after(data: ClusterData, node: str | None, time_us: int | None) -> NodePeriod | None:
     """Return a node's final period as a member, if that began after `time_us` or a later status confirms it.
 
     None unless the cluster is whole: an isolated node is a member, too, of its own partition.
     """
     if node is None or time_us is None:
         return None
-    members, status = members_of(incident), last_status(incident)
+    members, status = members_of(data), last_status(data)
     has_quorum = status is not None and status.snapshot.cluster.quorum is True
     if members.is_split or members.down or (members.online <= 1 and not has_quorum):
         return None
-    periods = history_of(incident).nodes.get(node)
+    periods = history_of(data).nodes.get(node)
     if not periods or periods[-1].state != Membership.ONLINE:
         return None
     is_in_later_status = (
@@ -188,22 +182,22 @@ def membership_after(incident: Incident, node: str | None, time_us: int | None) 
     return None
 
 
-def has_returned(incident: Incident, node: str, time_us: int | None) -> bool:
+def has_returned(data: ClusterData, node: str, time_us: int | None) -> bool:
     """Say whether a node has rejoined the cluster since a time, so that nothing waits for it any longer."""
     if time_us is None:
         return False
-    member = membership_after(incident, node, time_us)
+    member = membership_after(data, node, time_us)
     return member is not None and is_later(member.begin_us, time_us)
 
 
-def rejoined_after_boot(incident: Incident, node: str | None, time_us: int | None) -> int | None:
+def rejoined_after_boot(data: ClusterData, node: str | None, time_us: int | None) -> int | None:
     """Return when a node that is away at the end was a member again, after the first boot since a time."""
-    if not (node and time_us and current_away_periods(incident, node)):
+    if not (node and time_us and current_away_periods(data, node)):
         return None
-    boot = next_boot(incident, node, time_us)
+    boot = next_boot(data, node, time_us)
     if boot is None:
         return None
-    periods = history_of(incident).nodes.get(boot.node, ())
+    periods = history_of(data).nodes.get(boot.node, ())
     left_us = last_of(*(period.begin_us for period in periods if period.state in _DEPARTED_STATES))
     begins = (period.begin_us for period in periods if period.state == Membership.ONLINE and period.begin_us)
     return next((begin_us for begin_us in begins if boot.time_us < begin_us and is_later(left_us, begin_us)), None)
@@ -218,42 +212,42 @@ class NodeOutsideCluster(NamedTuple):
     is_refused_by_sbd: bool  # sbd does not start until the node's slot is cleared
 
 
-@per_incident
-def outside_cluster(incident: Incident, node: str) -> NodeOutsideCluster | None:
+@per_cluster
+def outside_cluster(data: ClusterData, node: str) -> NodeOutsideCluster | None:
     """Return why a node is outside the cluster at the end, if its machine is known to be up."""
-    boot = next(reversed(boots_by_node(incident).get(node, ())), None)
-    if is_node_up(incident, node) or not (boot or has_stopped_cluster(incident, node)):
+    boot = next(reversed(boots_by_node(data).get(node, ())), None)
+    if is_node_up(data, node) or not (boot or has_stopped_cluster(data, node)):
         return None
-    node_events = written_by(incident, node, ("stack-started", "stack-stopped", *CONTROLLER_EVENTS))
+    node_events = written_by(data, node, ("stack-started", "stack-stopped", *CONTROLLER_EVENTS))
     since_us = boot.time_us if boot else 0
     if any(event.program != "corosync" for event in between(node_events, since_us, END_OF_TIME)):
         return None
-    corosync, pacemaker = (unit_of(incident, node, f"systemd:{name}") for name in ("corosync", "pacemaker"))
+    corosync, pacemaker = (unit_of(data, node, f"systemd:{name}") for name in ("corosync", "pacemaker"))
     disabled = tuple(unit for unit in (corosync, pacemaker) if unit and unit.state in ("disabled", "masked"))
     if pacemaker not in disabled:
         disabled = tuple(unit for unit in disabled if unit.state == "masked")
     if boot:
-        is_outside = _is_seen_outside(incident, boot)
+        is_outside = _is_seen_outside(data, boot)
     else:
-        is_outside = bool(disabled) and len(current_away_periods(incident, node)) == 1
+        is_outside = bool(disabled) and len(current_away_periods(data, node)) == 1
     if not is_outside:
         return None
     return NodeOutsideCluster(
         boot,
         disabled,
         pacemaker is not None,
-        bool(uncleared_slots(incident).get(node) and sbd_refuses_to_start(incident, node)),
+        bool(uncleared_slots(data).get(node) and sbd_refuses_to_start(data, node)),
     )
 
 
-def _is_seen_outside(incident: Incident, boot: Boot) -> bool:
+def _is_seen_outside(data: ClusterData, boot: Boot) -> bool:
     """Say whether a machine still ran, without being a member, when it was gathered or a status was taken."""
-    if has_stopped_cluster(incident, boot.node):
+    if has_stopped_cluster(data, boot.node):
         return True
-    status, periods = last_status(incident), history_of(incident).nodes.get(boot.node, ())
+    status, periods = last_status(data), history_of(data).nodes.get(boot.node, ())
     is_in_later_status = status is not None and boot.node in status.node_states and is_after(status, boot.time_us)
     is_still_booted = bool(periods) and periods[-1].state == Membership.BOOTED
-    is_stopping = between(written_by(incident, boot.node, ("machine-stopping",)), boot.time_us, END_OF_TIME)
+    is_stopping = between(written_by(data, boot.node, ("machine-stopping",)), boot.time_us, END_OF_TIME)
     return (
         is_still_booted
         and not is_stopping
@@ -261,14 +255,14 @@ def _is_seen_outside(incident: Incident, boot: Boot) -> bool:
     )
 
 
-@per_incident
-def starts_under_way(incident: Incident) -> list[tuple[Event, int]]:
+@per_cluster
+def starts_under_way(data: ClusterData) -> list[tuple[Event, int]]:
     """Return the line that began each start which the last status shows as pending, and how long it had run by then."""
-    status = last_status(incident)
-    pending = {(base_name(row.id), row.node) for row in incident.resources if row.role == "Starting"}
+    status = last_status(data)
+    pending = {(base_name(row.id), row.node) for row in data.resources if row.role == "Starting"}
     if not pending or status is None or status.time_us is None:
         return []
-    events = distinct_events(events_of(incident, "action-requested", "operation-requested", "operation-result"))
+    events = distinct_events(events_of(data, "action-requested", "operation-requested", "operation-result"))
     last = {(event.base_resource, event.node or event.writer): event for event in events if event.operation == "start"}
     return [
         (event, status.time_us - event.time_us)

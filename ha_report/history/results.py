@@ -6,7 +6,7 @@ Source: `pcmk__execute_graph()` of lib/pacemaker/pcmk_graph_consumer.c: a transi
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import any_between, distinct_events, events_of
 from ha_report.cluster.model.core import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source, base_name
 from ha_report.cluster.nodes.ended_units import unit_exits_found_by_monitors
@@ -46,17 +46,17 @@ _NODE_LOST = "node lost"  # the status of a request whose node was lost before i
 _FINISHED_TRANSITION = ("Complete", "Stopped")  # how a transition ends in which every requested action has a result
 
 
-def result_observations(incident: Incident, times: LogTimes) -> list[Observation]:
+def result_observations(data: ClusterData, times: LogTimes) -> list[Observation]:
     """Return what the results of operations show; a node's own log comes first, and other reports fill its gaps."""
-    node_results = [event for event in distinct_events(events_of(incident, "operation-result")) if _is_result(event)]
+    node_results = [event for event in distinct_events(events_of(data, "operation-result")) if _is_result(event)]
     logged = _LoggedResults(node_results)
-    confirmed = [event for event in _results_from_dc_log(incident) if _fills_gap(event, times, logged)]
+    confirmed = [event for event in _results_from_dc_log(data) if _fills_gap(event, times, logged)]
     return [
         *(_observation_of_event(event, *times.time_of(event)) for event in (*node_results, *confirmed)),
-        *(_observation_of_unit_end(times, *ended) for ended in unit_exits_found_by_monitors(incident, node_results)),
+        *(_observation_of_unit_end(times, *ended) for ended in unit_exits_found_by_monitors(data, node_results)),
         *(
-            _observation_of_record(incident, failed)
-            for failed in incident.failed_operations
+            _observation_of_record(data, failed)
+            for failed in data.failed_operations
             if _adds_information(failed, logged)
         ),
     ]
@@ -114,9 +114,9 @@ def _observation_of_unit_end(times: LogTimes, monitor: Event, end: Event, end_us
     return _observation_of_event(earlier, *times.time_of(earlier))._replace(source=Source(end.file, end.line))
 
 
-def _observation_of_record(incident: Incident, failed: FailedOperation) -> Observation:
+def _observation_of_record(data: ClusterData, failed: FailedOperation) -> Observation:
     state, role, _ = _state_after(failed.operation, failed.rc)
-    if may_be_recovered(incident, failed):
+    if may_be_recovered(data, failed):
         state = State.POSSIBLY_RUNNING
     return Observation(
         time_us=None if failed.time is None else microseconds(failed.time),
@@ -189,10 +189,10 @@ def _adds_information(failed: FailedOperation, logged: _LoggedResults) -> bool:
     return is_dated or (base_name(failed.resource), failed.node) not in logged.resource_node_pairs
 
 
-def _results_from_dc_log(incident: Incident) -> Iterator[Event]:
+def _results_from_dc_log(data: ClusterData) -> Iterator[Event]:
     """Yield the results that the DC logged, and those that follow from its requests: syslog has only the requests."""
     pending: dict[tuple[str | None, str, str | None], Event] = {}
-    for event in distinct_events(events_of(incident, "action-requested", "action-confirmed", *_WAIT_ENDING_KINDS)):
+    for event in distinct_events(events_of(data, "action-requested", "action-confirmed", *_WAIT_ENDING_KINDS)):
         action = event.writer, event.base_resource, event.node
         if event.kind == "action-requested":
             before = None if event.operation == "notify" else pending.pop(action, None)

@@ -6,7 +6,7 @@ from datetime import datetime
 from itertools import groupby, pairwise
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source
@@ -55,22 +55,22 @@ class RunInterval(NamedTuple):
         return self.after is not None and self.after.is_exact
 
 
-@per_incident
-def all_run_intervals(incident: Incident) -> tuple[RunInterval, ...]:
+@per_cluster
+def all_run_intervals(data: ClusterData) -> tuple[RunInterval, ...]:
     """Return where resources ran, in order of time."""
     intervals = (
-        interval for resource_intervals in _intervals_by_resource(incident).values() for interval in resource_intervals
+        interval for resource_intervals in _intervals_by_resource(data).values() for interval in resource_intervals
     )
     return tuple(sorted(intervals, key=lambda interval: (interval.begin_us, interval.resource, interval.node)))
 
 
-def run_intervals_of(incident: Incident, resource: str) -> list[RunInterval]:
+def run_intervals_of(data: ClusterData, resource: str) -> list[RunInterval]:
     """Return where a resource ran, in order of time."""
-    return _intervals_by_resource(incident).get(resource, [])
+    return _intervals_by_resource(data).get(resource, [])
 
 
-@per_incident
-def _intervals_by_resource(incident: Incident) -> dict[str, list[RunInterval]]:
+@per_cluster
+def _intervals_by_resource(data: ClusterData) -> dict[str, list[RunInterval]]:
     return {
         name: sorted(
             (
@@ -81,7 +81,7 @@ def _intervals_by_resource(incident: Incident) -> dict[str, list[RunInterval]]:
             ),
             key=lambda interval: interval.begin_us,
         )
-        for name, by_node in history_of(incident).periods.items()
+        for name, by_node in history_of(data).periods.items()
     }
 
 
@@ -107,16 +107,16 @@ def _intervals_on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterva
             )
 
 
-def next_start(incident: Incident, resource: str, node: str | None, time_us: int) -> TimedResourcePeriod | None:
+def next_start(data: ClusterData, resource: str, node: str | None, time_us: int) -> TimedResourcePeriod | None:
     """Return the first period after `time_us` that began with a successful start on `node`."""
-    starts = _successful_starts(incident, resource, node)
+    starts = _successful_starts(data, resource, node)
     first = bisect_right(starts, time_us, key=lambda period: period.begin_us)
     return starts[first] if first < len(starts) else None
 
 
-@per_incident
-def _successful_starts(incident: Incident, resource: str, node: str | None) -> list[TimedResourcePeriod]:
-    periods = history_of(incident).periods.get(resource, {}).get(node or ANY_NODE, ())
+@per_cluster
+def _successful_starts(data: ClusterData, resource: str, node: str | None) -> list[TimedResourcePeriod]:
+    periods = history_of(data).periods.get(resource, {}).get(node or ANY_NODE, ())
     return [
         period
         for period in periods
@@ -124,11 +124,11 @@ def _successful_starts(incident: Incident, resource: str, node: str | None) -> l
     ]
 
 
-def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInterval]]:
+def moves(data: ClusterData, resource: str) -> list[tuple[RunInterval, RunInterval]]:
     """Return the intervals before and after each move of a resource; a clone does not move."""
-    if resource in multi_node_resources(incident):
+    if resource in multi_node_resources(data):
         return []
-    intervals = run_intervals_of(incident, resource)
+    intervals = run_intervals_of(data, resource)
     return [
         (before, after)
         for before, after in pairwise(intervals)
@@ -136,14 +136,14 @@ def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInter
     ]
 
 
-@per_incident
-def concurrent_runs(incident: Incident) -> tuple[tuple[RunInterval, RunInterval], ...]:
+@per_cluster
+def concurrent_runs(data: ClusterData) -> tuple[tuple[RunInterval, RunInterval], ...]:
     """Return the pairs of intervals in which a service ran on two nodes at once, in order; clones are left out."""
-    cloned = multi_node_resources(incident)
+    cloned = multi_node_resources(data)
     service_intervals = [
         intervals
-        for name, intervals in _intervals_by_resource(incident).items()
-        if name not in cloned and is_user_service(incident, name)
+        for name, intervals in _intervals_by_resource(data).items()
+        if name not in cloned and is_user_service(data, name)
     ]
     return tuple(
         sorted((pair for intervals in service_intervals for pair in _overlapping(intervals)), key=_overlap_begin_us)
@@ -165,16 +165,16 @@ def _overlapping(intervals: list[RunInterval]) -> Iterator[tuple[RunInterval, Ru
             open_intervals.append(interval)
 
 
-def concurrent_runs_during(incident: Incident, partition: Partition) -> tuple[tuple[RunInterval, RunInterval], ...]:
+def concurrent_runs_during(data: ClusterData, partition: Partition) -> tuple[tuple[RunInterval, RunInterval], ...]:
     """Return what ran on both sides of a partition."""
-    pairs = concurrent_runs(incident)
+    pairs = concurrent_runs(data)
     first = bisect_left(pairs, partition.begin_us - ROUNDING, key=_overlap_begin_us)
     return pairs[first : bisect_right(pairs, partition.end_us or END_OF_TIME, key=_overlap_begin_us)]
 
 
-def possibly_running_periods(incident: Incident) -> Iterator[TimedResourcePeriod]:
+def possibly_running_periods(data: ClusterData) -> Iterator[TimedResourcePeriod]:
     """Yield the periods after a failed operation in which a resource possibly ran, except very short ones."""
-    for by_node in history_of(incident).periods.values():
+    for by_node in history_of(data).periods.values():
         for periods in by_node.values():
             for period, after in zip(periods, [*periods[1:], None], strict=True):
                 is_uncertain = period.state == State.POSSIBLY_RUNNING and period.cause == PeriodCause.FAILURE

@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import (
     TRUE,
     agent_of,
@@ -94,100 +94,99 @@ class ServiceState(NamedTuple):
         )
 
 
-def service_state(incident: Incident, as_configured: frozenset[str] = frozenset()) -> ServiceState:
+def service_state(data: ClusterData, as_configured: frozenset[str] = frozenset()) -> ServiceState:
     """Return the state of all services at the end of the files; fence devices are counted, but are not services.
 
     `as_configured` are resources that are stopped by design.  Outputs get them through `present_state` of placement/.
     """
-    history = history_of(incident)
-    names = {base_name(instance.id) for instance in incident.resources} | down_resources(incident)
-    is_down = {name: is_down_now(incident, name) for name in sorted(names)}
+    history = history_of(data)
+    names = {base_name(instance.id) for instance in data.resources} | down_resources(data)
+    is_down = {name: is_down_now(data, name) for name in sorted(names)}
     stopped = [name for name in is_down if is_down[name]]
     running = {name for name in names if is_down[name] is False}
-    hidden = hidden_resources(incident)
+    hidden = hidden_resources(data)
     return ServiceState(
-        time_us=incident.window_us[1],
-        confirmed_us=_confirmed_us(incident),
-        has_status=bool(statuses(incident)) or any(snapshot.format != "cib" for snapshot in incident.snapshots),
-        members=members_of(incident),
+        time_us=data.window_us[1],
+        confirmed_us=_confirmed_us(data),
+        has_status=bool(statuses(data)) or any(snapshot.format != "cib" for snapshot in data.snapshots),
+        members=members_of(data),
         resources=len(names),
         resources_running=len(
-            running
-            - {*_unmonitored_resources(incident), *_promoted_but_failed(incident), *_unpromoted_resources(incident)}
+            running - {*_unmonitored_resources(data), *_promoted_but_failed(data), *_unpromoted_resources(data)}
         ),
-        outages=_outages(incident, as_configured),
-        stopped_as_configured=tuple(_collapse_groups(incident, (name for name in stopped if name in as_configured))),
-        is_fencing_down=_is_fencing_down(incident, stopped),
+        outages=_outages(data, as_configured),
+        stopped_as_configured=tuple(_collapse_groups(data, (name for name in stopped if name in as_configured))),
+        is_fencing_down=_is_fencing_down(data, stopped),
         disabled=tuple(
-            _collapse_groups(incident, (name for name in stopped if history.disabled_or_removed(name) == DISABLED))
+            _collapse_groups(data, (name for name in stopped if history.disabled_or_removed(name) == DISABLED))
         ),
-        recoveries=_recoveries(incident),
+        recoveries=_recoveries(data),
         hidden=max(hidden.missing - hidden.disabled, 0) if hidden else 0,
-        fence_devices_down=tuple(name for name in stopped if is_fence_device_down(incident, name)),
+        fence_devices_down=tuple(name for name in stopped if is_fence_device_down(data, name)),
         resources_unknown=len(names) - len(stopped) - len(running),
-        degraded=degraded_clones(incident),
-        flapping=flapping_services(incident),
-        is_cut_off=_is_status_incomplete(incident),
-        drbd_blocked=blocked_devices(incident),
-        drbd_degraded=degraded_devices(incident),
-        in_maintenance=_maintenance_nodes(incident),
+        degraded=degraded_clones(data),
+        flapping=flapping_services(data),
+        is_cut_off=_is_status_incomplete(data),
+        drbd_blocked=blocked_devices(data),
+        drbd_degraded=degraded_devices(data),
+        in_maintenance=_maintenance_nodes(data),
     )
 
 
-@per_incident
-def down_resources(incident: Incident) -> frozenset[str]:
+@per_cluster
+def down_resources(data: ClusterData) -> frozenset[str]:
     """Return the services that are meant to run, and are down at the end or were last seen in trouble."""
-    history = history_of(incident)
-    failed = failed_by_resource(incident).keys()
-    names = {base_name(instance.id) for instance in incident.resources} | failed
-    wanted = (name for name in names if is_user_service(incident, name) and history.disabled_or_removed(name) is None)
+    history = history_of(data)
+    failed = failed_by_resource(data).keys()
+    names = {base_name(instance.id) for instance in data.resources} | failed
+    wanted = (name for name in names if is_user_service(data, name) and history.disabled_or_removed(name) is None)
     return frozenset(
         name
         for name in wanted
-        if (is_down := is_down_now(incident, name))
+        if (is_down := is_down_now(data, name))
         or (
             is_down is None
-            and (name in failed or _was_ever_active(incident, name))
-            and not _is_on_maintenance_node(incident, name)
+            and (name in failed or _was_ever_active(data, name))
+            and not _is_on_maintenance_node(data, name)
         )
     )
 
 
-def _is_status_incomplete(incident: Incident) -> bool:
+def _is_status_incomplete(data: ClusterData) -> bool:
     """Return whether the last status is truncated, or all statuses are excerpts without the resources."""
-    status = last_status(incident)
+    status = last_status(data)
     if status is not None and status.snapshot.is_cut_off:
         return True
-    return bool(incident.snapshots) and all(snapshot.lacks_resources for snapshot in incident.snapshots)
+    return bool(data.snapshots) and all(snapshot.lacks_resources for snapshot in data.snapshots)
 
 
-def _confirmed_us(incident: Incident) -> int | None:
+def _confirmed_us(data: ClusterData) -> int | None:
     """Return the time of the newest status, or of the last change of a resource or node that the logs show after it."""
-    status_times = [status.time_us for status in statuses(incident) if not status.is_cib]
+    status_times = [status.time_us for status in statuses(data) if not status.is_cib]
     if not status_times or None in status_times:
         return None
-    history = history_of(incident)
+    history = history_of(data)
     changes = [period.begin_us for name in history.periods for period in history.last(name).values()]
     changes += [periods[-1].begin_us for periods in history.nodes.values() if periods]
     changes += [spans[-1].begin_us for spans in history.modes.values() if spans]
     return max(filter(None, [*status_times, *changes]), default=None)
 
 
-def _maintenance_nodes(incident: Incident) -> tuple[str, ...]:
-    return tuple(node.name for node in incident.nodes if node.is_in_maintenance)
+def _maintenance_nodes(data: ClusterData) -> tuple[str, ...]:
+    return tuple(node.name for node in data.nodes if node.is_in_maintenance)
 
 
-def _is_on_maintenance_node(incident: Incident, name: str) -> bool:
+def _is_on_maintenance_node(data: ClusterData, name: str) -> bool:
     """Say whether a resource was last seen running without a failure, on a node that is in maintenance mode now."""
-    unsure = [period for period in history_of(incident).last(name).values() if period.state in POSSIBLY_ACTIVE_STATES]
+    unsure = [period for period in history_of(data).last(name).values() if period.state in POSSIBLY_ACTIVE_STATES]
     return bool(unsure) and all(
-        period.role and period.cause is None and period.node in _maintenance_nodes(incident) for period in unsure
+        period.role and period.cause is None and period.node in _maintenance_nodes(data) for period in unsure
     )
 
 
-def _was_ever_active(incident: Incident, name: str) -> bool:
+def _was_ever_active(data: ClusterData, name: str) -> bool:
     """Say whether a resource ever ran or was stopped; a probe that did not find it does not count."""
-    periods_by_node = history_of(incident).periods.get(name, {}).values()
+    periods_by_node = history_of(data).periods.get(name, {}).values()
     return any(
         period.state in POSSIBLY_ACTIVE_STATES or period.operation != "monitor"
         for periods in periods_by_node
@@ -195,104 +194,96 @@ def _was_ever_active(incident: Incident, name: str) -> bool:
     )
 
 
-@per_incident
-def impaired_resources(incident: Incident) -> frozenset[str]:
+@per_cluster
+def impaired_resources(data: ClusterData) -> frozenset[str]:
     """Return the resources that are not known to run, and those that run but have no healthy promoted instance."""
-    return down_resources(incident) | {*_unpromoted_resources(incident), *_promoted_but_failed(incident)}
+    return down_resources(data) | {*_unpromoted_resources(data), *_promoted_but_failed(data)}
 
 
-def is_fence_device_down(incident: Incident, name: str) -> bool:
+def is_fence_device_down(data: ClusterData, name: str) -> bool:
     """Return whether a resource is a fence device that should run, and does not."""
-    is_connection = agent_of(incident, name) == "ocf:pacemaker:remote"
-    should_run = not (
-        is_user_service(incident, name) or is_connection or history_of(incident).disabled_or_removed(name)
-    )
-    return should_run and is_down_now(incident, name) is True
+    is_connection = agent_of(data, name) == "ocf:pacemaker:remote"
+    should_run = not (is_user_service(data, name) or is_connection or history_of(data).disabled_or_removed(name))
+    return should_run and is_down_now(data, name) is True
 
 
-def _is_fencing_down(incident: Incident, stopped: list[str]) -> bool:
-    failed = {name for name in stopped if name in failed_by_resource(incident) and is_fence_device_down(incident, name)}
-    return bool(failed) and failed.issuperset(fence_devices(incident)) and not fences_by_watchdog(incident)
+def _is_fencing_down(data: ClusterData, stopped: list[str]) -> bool:
+    failed = {name for name in stopped if name in failed_by_resource(data) and is_fence_device_down(data, name)}
+    return bool(failed) and failed.issuperset(fence_devices(data)) and not fences_by_watchdog(data)
 
 
-def _outages(incident: Incident, as_configured: frozenset[str]) -> tuple[Outage, ...]:
+def _outages(data: ClusterData, as_configured: frozenset[str]) -> tuple[Outage, ...]:
     """Return the outages, the most severe first, then by time."""
     troubles: dict[OutageKind, list[str]] = {
-        "down": [name for name in down_resources(incident) if is_down_now(incident, name)],
-        "runs twice": _running_twice(incident),
-        "not promoted": _unpromoted_resources(incident),
-        "not monitored": _unmonitored_resources(incident),
+        "down": [name for name in down_resources(data) if is_down_now(data, name)],
+        "runs twice": _running_twice(data),
+        "not promoted": _unpromoted_resources(data),
+        "not monitored": _unmonitored_resources(data),
         "unsure": [
-            *(name for name in down_resources(incident) if is_down_now(incident, name) is None),
-            *_promoted_but_failed(incident),
+            *(name for name in down_resources(data) if is_down_now(data, name) is None),
+            *_promoted_but_failed(data),
         ],
     }
     ordered: list[Outage] = []
     for trouble, names in troubles.items():
-        services = _collapse_groups(incident, sorted(set(names) - as_configured))
-        outages = (_service_outage(incident, name, trouble, members) for name, members in services.items())
+        services = _collapse_groups(data, sorted(set(names) - as_configured))
+        outages = (_service_outage(data, name, trouble, members) for name, members in services.items())
         ordered += sorted(outages, key=lambda outage: END_OF_TIME if outage.since_us is None else outage.since_us)
     return tuple(ordered)
 
 
-def _running_twice(incident: Incident) -> list[str]:
+def _running_twice(data: ClusterData) -> list[str]:
     """Return the resources that run on several nodes, though the configuration shows that they are not clones."""
-    names = {base_name(instance.id) for instance in incident.resources} - multi_node_resources(incident)
+    names = {base_name(instance.id) for instance in data.resources} - multi_node_resources(data)
     return [
         name
         for name in names
-        if resource_of(incident, name)
-        and is_user_service(incident, name)
-        and len(resource_location(incident, name).running) > 1
+        if resource_of(data, name) and is_user_service(data, name) and len(resource_location(data, name).running) > 1
     ]
 
 
-def _unmonitored_resources(incident: Incident) -> list[str]:
+def _unmonitored_resources(data: ClusterData) -> list[str]:
     """Return the resources that the status shows as running, where maintenance mode has stopped all monitors."""
-    if properties_of(incident).get("maintenance-mode", "").lower() not in TRUE:
+    if properties_of(data).get("maintenance-mode", "").lower() not in TRUE:
         return []
     return [
         name
-        for name in {base_name(instance.id) for instance in incident.resources if instance.runs}
-        if is_user_service(incident, name) and name not in down_resources(incident)
+        for name in {base_name(instance.id) for instance in data.resources if instance.runs}
+        if is_user_service(data, name) and name not in down_resources(data)
     ]
 
 
-def _unpromoted_resources(incident: Incident) -> list[str]:
+def _unpromoted_resources(data: ClusterData) -> list[str]:
     """Return the resources that run, but have no promoted instance."""
-    return [name for name in promoted_nowhere(incident) if name not in down_resources(incident)]
+    return [name for name in promoted_nowhere(data) if name not in down_resources(data)]
 
 
-def _promoted_but_failed(incident: Incident) -> list[str]:
+def _promoted_but_failed(data: ClusterData) -> list[str]:
     """Return the resources whose only promoted instance is shown as failed: other instances do not replace it."""
-    promoted = [instance for instance in incident.resources if instance.role in PROMOTED]
+    promoted = [instance for instance in data.resources if instance.role in PROMOTED]
     healthy = {base_name(instance.id) for instance in promoted if not instance.failed}
     names = dict.fromkeys(base_name(instance.id) for instance in promoted)
-    return [name for name in names if name not in healthy and name not in down_resources(incident)]
+    return [name for name in names if name not in healthy and name not in down_resources(data)]
 
 
-def _service_outage(incident: Incident, name: str, trouble: OutageKind, members: list[str]) -> Outage:
+def _service_outage(data: ClusterData, name: str, trouble: OutageKind, members: list[str]) -> Outage:
     """Return the outage of a service, dated by the first of its `members` that was affected."""
-    group = group_of(incident, name)
+    group = group_of(data, name)
     outage = Outage(name, trouble, None, None, group=group.id if group else None)
     if trouble == "runs twice":
-        lasting = (second for first, second in concurrent_runs(incident) if first.end_us is second.end_us is None)
+        lasting = (second for first, second in concurrent_runs(data) if first.end_us is second.end_us is None)
         return outage._replace(
             since_us=min((interval.begin_us for interval in lasting if interval.resource in members), default=None)
         )
-    gaps = [gap for member in members for gap in gaps_of(incident, member)[-1:] if _is_ongoing(gap)]
+    gaps = [gap for member in members for gap in gaps_of(data, member)[-1:] if _is_ongoing(gap)]
     first = min(gaps, key=lambda gap: (not gap.ran_before, gap.begin_us), default=None)
     if first is not None and (first.ran_before or first.cause != PeriodCause.FAILURE):
         return outage._replace(since_us=first.begin_us, cause=first.cause)
-    lost = [
-        current_away_periods(incident, node)
-        for member in members
-        for node in resource_location(incident, member).possibly
-    ]
+    lost = [current_away_periods(data, node) for member in members for node in resource_location(data, member).possibly]
     lost_us = first_of(*(away[0].begin_us for away in lost if away and away[0].is_exact))
     if first is None and lost_us is not None:
         return outage._replace(since_us=lost_us, cause=PeriodCause.LOST_NODE)
-    failed = (operation for member in members for operation in failed_by_resource(incident).get(member, ()))
+    failed = (operation for member in members for operation in failed_by_resource(data).get(member, ()))
     failures = (microseconds(operation.time) for operation in failed if operation.time)
     return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
 
@@ -301,18 +292,18 @@ def _is_ongoing(gap: Downtime) -> bool:
     return gap.end_us is None and gap.kind in (DOWN, UNSURE)
 
 
-def _recoveries(incident: Incident) -> tuple[Recovery, ...]:
+def _recoveries(data: ClusterData) -> tuple[Recovery, ...]:
     """Return the services that run again, each with its longest interruption; a group is out while a member is."""
-    still_down = {(group.id if (group := group_of(incident, name)) else name) for name in down_resources(incident)}
+    still_down = {(group.id if (group := group_of(data, name)) else name) for name in down_resources(data)}
     gaps: dict[str, list[Downtime]] = defaultdict(list)
-    for gap in downtime(incident):
-        group = group_of(incident, gap.resource)
+    for gap in downtime(data):
+        group = group_of(data, gap.resource)
         if gap.end_us is not None and (group.id if group else gap.resource) not in still_down:
             gaps[gap.resource].append(gap)
-    running = sorted(name for name in gaps if is_down_now(incident, name) is False)
+    running = sorted(name for name in gaps if is_down_now(data, name) is False)
     recoveries = [
         _longest_interruption(name, [gap for member in members for gap in gaps[member]])
-        for name, members in _collapse_groups(incident, running).items()
+        for name, members in _collapse_groups(data, running).items()
     ]
     return tuple(sorted(recoveries, key=lambda recovery: -recovery.longest_us))
 
@@ -325,12 +316,12 @@ def _longest_interruption(name: str, gaps: list[Downtime]) -> Recovery:
     return Recovery(name, max(end - begin for begin, end in unplanned or spans), is_requested=not begins)
 
 
-def _collapse_groups(incident: Incident, names: Iterable[str]) -> dict[str, list[str]]:
+def _collapse_groups(data: ClusterData, names: Iterable[str]) -> dict[str, list[str]]:
     """Map each name to itself, or a group to its members if all of them are in `names`."""
     wanted = dict.fromkeys(names)
     services: dict[str, list[str]] = {}
     for name in wanted:
-        group = group_of(incident, name)
+        group = group_of(data, name)
         is_whole_group = group is not None and len(group.children) > 1 and set(group.children) <= wanted.keys()
         service = group.id if group is not None and is_whole_group else name
         services.setdefault(service, []).append(name)

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from ha_report.cluster.changes.earlier_settings import was_fencing_off
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, timed_events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import (
@@ -72,24 +72,24 @@ class ClusterStatus(NamedTuple):
         return is_undated and lacks_result and is_member and self.order_us - result_us <= ONE_GATHERING
 
 
-@per_incident
-def statuses(incident: Incident) -> tuple[ClusterStatus, ...]:
+@per_cluster
+def statuses(data: ClusterData) -> tuple[ClusterStatus, ...]:
     """Return the statuses in order of time, those without a time last."""
-    input_events = _events_by_input_name(incident)
-    collected = _times_of_collection(incident)
+    input_events = _events_by_input_name(data)
+    collected = _times_of_collection(data)
     all_statuses = [
         _build_status(
             snapshot,
             _time_of(snapshot, input_events, collected),
-            last_views(incident),
-            is_fencing_on=not was_fencing_off(incident, snapshot.time_us),
+            last_views(data),
+            is_fencing_on=not was_fencing_off(data, snapshot.time_us),
         )
-        for snapshot in incident.snapshots
+        for snapshot in data.snapshots
         if snapshot.shows_state
     ]
     # Undated output, such as crm_simulate's, adds nothing to crm_mon's XML in the same folder, and may be older.
     with_xml = {
-        _folder(output.file) for output in incident.snapshots if output.time_us and output.format == "crm_mon-xml"
+        _folder(output.file) for output in data.snapshots if output.time_us and output.format == "crm_mon-xml"
     } - {""}
     datable = [
         candidate
@@ -103,13 +103,11 @@ def _folder(file: str) -> str:
     return file.rpartition("/")[0]
 
 
-def _times_of_collection(incident: Incident) -> dict[str, int | None]:
+def _times_of_collection(data: ClusterData) -> dict[str, int | None]:
     """Return when each file was gathered.  A CIB without a time must not overrule the outputs gathered with it."""
-    times = {file.file: file.time_us for file in incident.facts}
-    outputs = grouped(
-        (output for output in incident.snapshots if output.format != "cib"), lambda item: _folder(item.file)
-    )
-    for cib in incident.snapshots:
+    times = {file.file: file.time_us for file in data.facts}
+    outputs = grouped((output for output in data.snapshots if output.format != "cib"), lambda item: _folder(item.file))
+    for cib in data.snapshots:
         if cib.format == "cib" and cib.time_us is None and (last_us := times.get(cib.file)):
             since_us = last_of(last_us - ONE_GATHERING, cib.last_operation_us)
             output_times = known_times(outputs.get(_folder(cib.file), ()))
@@ -125,10 +123,10 @@ def _sort_key(status: ClusterStatus) -> tuple[int, int, int]:
     return status.order_us, rank, number
 
 
-def _events_by_input_name(incident: Incident) -> dict[str, list[TimedEvent]]:
+def _events_by_input_name(data: ClusterData) -> dict[str, list[TimedEvent]]:
     """Return the lines in which the scheduler names each of its inputs."""
     by_input: dict[str, list[TimedEvent]] = defaultdict(list)
-    for event in timed_events_of(incident, "transition-calculated"):
+    for event in timed_events_of(data, "transition-calculated"):
         if name := SCHEDULER_INPUT.search(event.text):
             by_input[name[0]].append(event)
     return by_input
@@ -267,10 +265,10 @@ def with_recorded_begin(status: ClusterStatus, observation: Observation, after_u
     )
 
 
-@per_incident
-def recorded_operation_times(incident: Incident) -> dict[Source | None, Bounds]:
+@per_cluster
+def recorded_operation_times(data: ClusterData) -> dict[Source | None, Bounds]:
     """Return by its line in a CIB when each start, stop or change of role took effect."""
-    actions = (action for status in statuses(incident) for action in status.snapshot.last_actions.values())
+    actions = (action for status in statuses(data) for action in status.snapshot.last_actions.values())
     return {action.source: _time_of_effect(action) for action in actions if action}
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import TimeIndex, between, events_about, events_of, timed_between
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
@@ -19,9 +19,9 @@ class StopCauses:
     """Finds the cause of a stop among requests and the scheduler's plans."""
 
     def __init__(
-        self, incident: Incident, disabled_spans: Mapping[str, Sequence[Span]], modes: Mapping[str, Sequence[Span]]
+        self, data: ClusterData, disabled_spans: Mapping[str, Sequence[Span]], modes: Mapping[str, Sequence[Span]]
     ) -> None:
-        self._incident = incident
+        self._data = data
         self._disabled_spans, self._modes = (
             {name: TimeIndex(spans, lambda span: span[:2]) for name, spans in by_name.items()}
             for by_name in (disabled_spans, modes)
@@ -35,10 +35,10 @@ class StopCauses:
             return PeriodCause.REQUEST
         if any(
             _is_shutdown_of(event, node)
-            for event in between(events_of(self._incident, *_SHUTDOWN_KINDS), begin_us, time_us)
+            for event in between(events_of(self._data, *_SHUTDOWN_KINDS), begin_us, time_us)
         ):
             return PeriodCause.REQUEST
-        plans = timed_between(events_about(self._incident, [resource], "action-planned"), begin_us - ROUNDING, time_us)
+        plans = timed_between(events_about(self._data, [resource], "action-planned"), begin_us - ROUNDING, time_us)
         plan = next((plan for plan in reversed(plans) if plan.operation in _STOPPING_ACTIONS), None)
         return None if plan is None else self._cause_of_plan(plan)
 
@@ -47,7 +47,7 @@ class StopCauses:
             return PeriodCause.FAILURE
         if plan.reason_text.startswith(_DEPENDENCY_REASONS):
             return PeriodCause.DEPENDENCY
-        changes = between(events_of(self._incident, "cib-changed"), plan.time_us - CHANGE_TO_DECISION, plan.time_us)
+        changes = between(events_of(self._data, "cib-changed"), plan.time_us - CHANGE_TO_DECISION, plan.time_us)
         if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
             return PeriodCause.REQUEST  # a move or a ban
         return None if plan.operation == "Restart" else PeriodCause.PLACEMENT

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 from operator import itemgetter
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
@@ -55,75 +55,75 @@ _DC_OR_ELECTION_STATES = (
 _OPERATION_KINDS = ("operation-requested", "operation-started", "operation-result")
 
 
-def is_observed(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
+def is_observed(data: ClusterData, resource: str, begin_us: int, end_us: int) -> bool:
     """Say whether the files would show any start of a resource in a period."""
-    return unobserved_until(incident, resource, begin_us, end_us) is None
+    return unobserved_until(data, resource, begin_us, end_us) is None
 
 
-def unobserved_until(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
+def unobserved_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
     """Return the latest time in a period at which a resource may have started unobserved; None if there is none."""
     ends = []
-    for node in _nodes_with_log_gaps(incident):
-        limit_us = min(end_us, _idle_since(incident, resource, node, begin_us))
-        for first_us, last_us in _log_gaps(incident, node).overlapping(begin_us, limit_us):
+    for node in _nodes_with_log_gaps(data):
+        limit_us = min(end_us, _idle_since(data, resource, node, begin_us))
+        for first_us, last_us in _log_gaps(data, node).overlapping(begin_us, limit_us):
             # If the node was lost, the resource needed no time to move back.
-            is_lost = last_us < limit_us and _absence_spans(incident, node).touches(last_us, last_us)
+            is_lost = last_us < limit_us and _absence_spans(data, node).touches(last_us, last_us)
             needed_us = ROUNDING if is_lost else ROUND_TRIP
             if min(last_us, limit_us) - max(first_us, begin_us) > needed_us:
-                absence = absence_at(incident, node, last_us) if is_lost else None
+                absence = absence_at(data, node, last_us) if is_lost else None
                 halted_us = absence.halt.latest_us if absence else None
                 ends.append(min(last_of(last_us, halted_us), limit_us))
-    if not ends or _is_continuous_recovery(incident, resource, begin_us, end_us):
+    if not ends or _is_continuous_recovery(data, resource, begin_us, end_us):
         return None
     return max(ends)
 
 
-def unobserved_times(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> list[SpanUs]:
+def unobserved_times(data: ClusterData, resource: str, node: str, begin_us: int, end_us: int) -> list[SpanUs]:
     """Return the parts of a period in which a resource on a node may have been restarted unobserved."""
-    splits = _cut_off_without_log(incident, node).overlapping(begin_us, end_us)
+    splits = _cut_off_without_log(data, node).overlapping(begin_us, end_us)
     cut_off = [(first_us, last_us + NEW_MEMBERSHIP) for first_us, last_us in splits]  # both DCs act until one resigns
-    if not cut_off and node not in _nodes_with_log_gaps(incident):
+    if not cut_off and node not in _nodes_with_log_gaps(data):
         return []
-    cib = _last_cib(incident)
+    cib = _last_cib(data)
     action = cib.snapshot.last_actions.get((resource, node)) if cib else None
     if action and action.operation != "stop":
-        end_us = min(end_us, recorded_operation_times(incident)[action.source].latest_us or end_us)
-    gaps = merge_spans([*_log_gaps(incident, node).overlapping(begin_us, end_us), *cut_off])
+        end_us = min(end_us, recorded_operation_times(data)[action.source].latest_us or end_us)
+    gaps = merge_spans([*_log_gaps(data, node).overlapping(begin_us, end_us), *cut_off])
     times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in gaps)
     return [span for span in times if span[1] - span[0] > ROUND_TRIP]
 
 
-def may_have_run_until(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
+def may_have_run_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
     """Return until when a resource may have run between two known runs; None if it certainly did not.
 
     It was started unseen, a start got no answer, or it is a clone of which an instance ran before the logs begin.
     """
-    ends = [unobserved_until(incident, resource, begin_us, end_us)]
+    ends = [unobserved_until(data, resource, begin_us, end_us)]
     if ends[0] is not None:  # what was started unseen runs until it is stopped
-        ends += (stop.begin_us for stop in _stops_without_start(incident, resource).overlapping(ends[0], end_us))
-    ends += (period.end_us or end_us for period in _unanswered_starts(incident, resource).overlapping(begin_us, end_us))
-    if resource in multi_node_resources(incident):
-        ends += (_unknown_until(incident, resource, node, begin_us, end_us) for node in cluster_nodes(incident))
+        ends += (stop.begin_us for stop in _stops_without_start(data, resource).overlapping(ends[0], end_us))
+    ends += (period.end_us or end_us for period in _unanswered_starts(data, resource).overlapping(begin_us, end_us))
+    if resource in multi_node_resources(data):
+        ends += (_unknown_until(data, resource, node, begin_us, end_us) for node in cluster_nodes(data))
     return max((min(limit_us, end_us) for limit_us in ends if limit_us is not None), default=None)
 
 
-@per_incident
-def _stops_without_start(incident: Incident, resource: str) -> TimeIndex[TimedResourcePeriod]:
+@per_cluster
+def _stops_without_start(data: ClusterData, resource: str) -> TimeIndex[TimedResourcePeriod]:
     """Return the periods that began with a stop on a node where the resource was not known to run."""
     stops = (
         period
-        for node_periods in history_of(incident).periods.get(resource, {}).values()
+        for node_periods in history_of(data).periods.get(resource, {}).values()
         for before, period in zip([None, *node_periods], node_periods, strict=False)
         if period.operation == "stop" and (before is None or before.state not in POSSIBLY_ACTIVE_STATES)
     )
     return TimeIndex(filter(has_begin, stops), lambda period: (period.begin_us, period.begin_us))
 
 
-@per_incident
-def _unanswered_starts(incident: Incident, resource: str) -> TimeIndex[TimedResourcePeriod]:
+@per_cluster
+def _unanswered_starts(data: ClusterData, resource: str) -> TimeIndex[TimedResourcePeriod]:
     """Return the periods that began with a start of which no result is known."""
     periods = (
-        period for node_periods in history_of(incident).periods.get(resource, {}).values() for period in node_periods
+        period for node_periods in history_of(data).periods.get(resource, {}).values() for period in node_periods
     )
     unanswered = (
         period
@@ -133,14 +133,12 @@ def _unanswered_starts(incident: Incident, resource: str) -> TimeIndex[TimedReso
     return TimeIndex(unanswered, lambda period: (period.begin_us, period.begin_us))
 
 
-def _unknown_until(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> int | None:
+def _unknown_until(data: ClusterData, resource: str, node: str, begin_us: int, end_us: int) -> int | None:
     """Return until when nothing shows the state of a clone's instance on a node, if that is so at `begin_us`."""
-    history = history_of(incident)
+    history = history_of(data)
     periods = history.periods.get(resource, {}).get(node, ())
     index = bisect_right(periods, begin_us, key=lambda period: period.begin_us or END_OF_TIME)
-    if (index and periods[index - 1].state != State.UNKNOWN) or _absence_spans(incident, node).touches(
-        begin_us, begin_us
-    ):
+    if (index and periods[index - 1].state != State.UNKNOWN) or _absence_spans(data, node).touches(begin_us, begin_us):
         return None
     settled = next(
         (periods[candidate] for candidate in range(index, len(periods)) if periods[candidate].state != State.UNKNOWN),
@@ -148,7 +146,7 @@ def _unknown_until(incident: Incident, resource: str, node: str, begin_us: int, 
     )
     if settled is None:
         return end_us
-    would_show_stop = not _log_gaps(incident, node).touches(begin_us, settled.begin_us or end_us)
+    would_show_stop = not _log_gaps(data, node).touches(begin_us, settled.begin_us or end_us)
     was_stopped = settled.operation == "start" or (settled.state in INACTIVE_STATES and settled.operation != "stop")
     if settled.state == State.POSSIBLY_RUNNING:
         return settled.end_us or end_us
@@ -157,61 +155,61 @@ def _unknown_until(incident: Incident, resource: str, node: str, begin_us: int, 
     return settled.begin_us or end_us
 
 
-def _idle_since(incident: Incident, resource: str, node: str, begin_us: int) -> int:
+def _idle_since(data: ClusterData, resource: str, node: str, begin_us: int) -> int:
     """Return when a resource last stopped on a node by the last CIB, unless its history was erased after `begin_us`."""
-    cib = _last_cib(incident)
+    cib = _last_cib(data)
     if cib is None or (resource, node) not in cib.snapshot.last_actions:
         return END_OF_TIME
     if action := cib.snapshot.last_actions[resource, node]:
         return action.time_us + ROUNDING if action.operation == "stop" else END_OF_TIME
-    later = between(events_about(incident, [resource], "resource-cleaned", "fail-count"), begin_us, END_OF_TIME)
+    later = between(events_about(data, [resource], "resource-cleaned", "fail-count"), begin_us, END_OF_TIME)
     was_cleaned = any(event.kind == "resource-cleaned" or event.node == node for event in later)
-    if was_cleaned or _absence_spans(incident, node).touches(begin_us, END_OF_TIME):
+    if was_cleaned or _absence_spans(data, node).touches(begin_us, END_OF_TIME):
         return END_OF_TIME
     return 0
 
 
-@per_incident
-def _last_cib(incident: Incident) -> ClusterStatus | None:
+@per_cluster
+def _last_cib(data: ClusterData) -> ClusterStatus | None:
     """Return the last CIB, unless it is a scheduler input that is older than a status or a logged result."""
-    all_statuses = statuses(incident)
+    all_statuses = statuses(data)
     cib = next((status for status in reversed(all_statuses) if status.is_cib), None)
     if cib is None or cib.snapshot.input_name is None:
         return cib
-    later = between(events_of(incident, "operation-result", "stack-started"), cib.order_us + ROUND_TRIP, END_OF_TIME)
+    later = between(events_of(data, "operation-result", "stack-started"), cib.order_us + ROUND_TRIP, END_OF_TIME)
     if not later and all_statuses[-1].order_us - cib.order_us <= ROUND_TRIP:
         return cib
     return None
 
 
-def _is_continuous_recovery(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
+def _is_continuous_recovery(data: ClusterData, resource: str, begin_us: int, end_us: int) -> bool:
     """Say whether a node ran one operation after the other throughout a time, up to the start of the resource."""
-    busy = _busy_times(incident, resource).overlapping(begin_us, end_us)
+    busy = _busy_times(data, resource).overlapping(begin_us, end_us)
     return any(first_us - ROUND_TRIP <= begin_us and end_us <= last_us for first_us, last_us in busy)
 
 
-@per_incident
-def _busy_times(incident: Incident, resource: str) -> TimeIndex[SpanUs]:
+@per_cluster
+def _busy_times(data: ClusterData, resource: str) -> TimeIndex[SpanUs]:
     """Return, for each start or promotion of a resource, the span of back-to-back operations that led up to it."""
     spans: list[SpanUs] = []
-    for result in results_of(incident, resource):
+    for result in results_of(data, resource):
         if result.operation in ("start", "promote") and result.writer and (time_us := result.time_us):
             spans += (
                 (first_us, time_us)
-                for first_us, _ in _operation_spans(incident, result.writer).overlapping(time_us, time_us)
+                for first_us, _ in _operation_spans(data, result.writer).overlapping(time_us, time_us)
             )
     return TimeIndex(spans, lambda span: span)
 
 
-@per_incident
-def _operation_spans(incident: Incident, node: str) -> TimeIndex[SpanUs]:
-    return TimeIndex(merge_spans(_operation_times(incident, node), ROUND_TRIP), lambda span: span)
+@per_cluster
+def _operation_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
+    return TimeIndex(merge_spans(_operation_times(data, node), ROUND_TRIP), lambda span: span)
 
 
-def _operation_times(incident: Incident, node: str) -> Iterator[SpanUs]:
+def _operation_times(data: ClusterData, node: str) -> Iterator[SpanUs]:
     """Yield when a node started, stopped, promoted or demoted something."""
     requested: dict[tuple[str | None, str | None], int] = {}
-    for event in timed_between(written_by(incident, node, _OPERATION_KINDS), 0, END_OF_TIME - 1):
+    for event in timed_between(written_by(data, node, _OPERATION_KINDS), 0, END_OF_TIME - 1):
         key, time_us = (event.base_resource, event.operation), event.time_us
         if event.operation in ("monitor", "probe"):
             continue
@@ -221,48 +219,46 @@ def _operation_times(incident: Incident, node: str) -> Iterator[SpanUs]:
             requested[key] = time_us
 
 
-@per_incident
-def _nodes_with_log_gaps(incident: Incident) -> list[str]:
+@per_cluster
+def _nodes_with_log_gaps(data: ClusterData) -> list[str]:
     """Return the nodes that the logs do not cover all the time."""
-    begin_us, end_us = incident.window_us
-    end_us = max([end_us or END_OF_TIME, *(status.order_us for status in statuses(incident)[-1:])])
-    return [node for node in cluster_nodes(incident) if _log_gaps(incident, node).touches(begin_us or 0, end_us)]
+    begin_us, end_us = data.window_us
+    end_us = max([end_us or END_OF_TIME, *(status.order_us for status in statuses(data)[-1:])])
+    return [node for node in cluster_nodes(data) if _log_gaps(data, node).touches(begin_us or 0, end_us)]
 
 
-@per_incident
-def _full_nodes(incident: Incident) -> list[str]:
+@per_cluster
+def _full_nodes(data: ClusterData) -> list[str]:
     """Return the nodes that run a controller, which also logs the operations of remote nodes."""
-    return [node for node in cluster_nodes(incident) if node not in remote_nodes(incident)]
+    return [node for node in cluster_nodes(data) if node not in remote_nodes(data)]
 
 
-@per_incident
-def _log_gaps(incident: Incident, node: str) -> TimeIndex[SpanUs]:
+@per_cluster
+def _log_gaps(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
     """Return the times in which no log would show a start on a node."""
-    if node in remote_nodes(incident):  # any node can hold its connection
-        hosts = (
-            span for host in _full_nodes(incident) for span in _log_gaps(incident, host).overlapping(0, END_OF_TIME)
-        )
+    if node in remote_nodes(data):  # any node can hold its connection
+        hosts = (span for host in _full_nodes(data) for span in _log_gaps(data, host).overlapping(0, END_OF_TIME))
         return TimeIndex(merge_spans(hosts), lambda span: span)
-    away = _absence_spans(incident, node).overlapping(0, END_OF_TIME)
+    away = _absence_spans(data, node).overlapping(0, END_OF_TIME)
     observed = merge_spans(
-        [(0, 0), *_logged_spans(incident, node), *_spans_with_logged_dc(incident), *away, (END_OF_TIME, END_OF_TIME)]
+        [(0, 0), *_logged_spans(data, node), *_spans_with_logged_dc(data), *away, (END_OF_TIME, END_OF_TIME)]
     )
     cut_off = (
         (absence.noticed_us or 0, (absence.end and absence.end.latest_us) or END_OF_TIME)
-        for absence in absences_of(incident, node)
-        if is_view_of_minority(incident, absence)
+        for absence in absences_of(data, node)
+        if is_view_of_minority(data, absence)
     )
     gaps = [*((before[1], after[0]) for before, after in pairwise(observed)), *cut_off]
-    splits = _cut_off_without_log(incident, node).overlapping(0, END_OF_TIME)
+    splits = _cut_off_without_log(data, node).overlapping(0, END_OF_TIME)
     # In a split with equal sides, the node is cut off but not absent.
-    gaps += (span for span in splits if not _absence_spans(incident, node).touches(span[0], span[0]))
+    gaps += (span for span in splits if not _absence_spans(data, node).touches(span[0], span[0]))
     return TimeIndex(merge_spans(gaps), lambda span: span)
 
 
-@per_incident
-def _cut_off_without_log(incident: Incident, node: str) -> TimeIndex[SpanUs]:
+@per_cluster
+def _cut_off_without_log(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
     """Return when a node whose log is missing was cut off, and so followed a DC of its own."""
-    history = history_of(incident)
+    history = history_of(data)
     times = (
         (period.begin_us, period.end_us or END_OF_TIME)
         for period in history.nodes.get(node, ())
@@ -271,44 +267,44 @@ def _cut_off_without_log(incident: Incident, node: str) -> TimeIndex[SpanUs]:
     return TimeIndex(times, lambda span: span)
 
 
-@per_incident
-def _absence_spans(incident: Incident, node: str) -> TimeIndex[SpanUs]:
+@per_cluster
+def _absence_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
     spans = []
-    for absence in absences_of(incident, node):
+    for absence in absences_of(data, node):
         begin_us = absence.begin.latest_us or END_OF_TIME
         end_us = absence.end.earliest_us if absence.end else END_OF_TIME
-        if end_us is not None and begin_us <= end_us and not is_view_of_minority(incident, absence):
+        if end_us is not None and begin_us <= end_us and not is_view_of_minority(data, absence):
             spans.append((begin_us, end_us))
     return TimeIndex(spans, lambda span: span)
 
 
-@per_incident
-def _logged_spans(incident: Incident, node: str) -> list[SpanUs]:
+@per_cluster
+def _logged_spans(data: ClusterData, node: str) -> list[SpanUs]:
     """Return the spans of a node's log.  An idle node logs nothing, so a log collected with a status is open-ended."""
-    spans = history_of(incident).times.spans_of(node)
+    spans = history_of(data).times.spans_of(node)
     times = [(first_us - COLLECTION_DURATION, last_us + COLLECTION_DURATION) for first_us, last_us in spans]
-    status_files = {snapshot.file for snapshot in incident.snapshots}
-    if times and any(file.node == node and file.path in status_files for file in incident.inputs):
+    status_files = {snapshot.file for snapshot in data.snapshots}
+    if times and any(file.node == node and file.path in status_files for file in data.inputs):
         times[-1] = times[-1][0], END_OF_TIME
     return merge_spans(times)
 
 
-@per_incident
-def _spans_with_logged_dc(incident: Incident) -> list[SpanUs]:
+@per_cluster
+def _spans_with_logged_dc(data: ClusterData) -> list[SpanUs]:
     """Return the times in which the DC was a node whose log is available."""
     spans: list[SpanUs] = []
-    for node in _full_nodes(incident):
-        logged = TimeIndex(_logged_spans(incident, node), lambda span: span)
-        for begin_us, end_us in _dc_or_election_times(incident, node):
+    for node in _full_nodes(data):
+        logged = TimeIndex(_logged_spans(data, node), lambda span: span)
+        for begin_us, end_us in _dc_or_election_times(data, node):
             spans += ((max(begin_us, first), min(end_us, last)) for first, last in logged.overlapping(begin_us, end_us))
     return merge_spans(spans, ROUND_TRIP)
 
 
-def _dc_or_election_times(incident: Incident, node: str) -> Iterator[SpanUs]:
+def _dc_or_election_times(data: ClusterData, node: str) -> Iterator[SpanUs]:
     """Yield when a node was the DC by its own log, or took part in an election."""
-    events = between(written_by(incident, node, ("controller-state", "dc-set", *_DC_ONLY_KINDS)), 0, END_OF_TIME - 1)
+    events = between(written_by(data, node, ("controller-state", "dc-set", *_DC_ONLY_KINDS)), 0, END_OF_TIME - 1)
     changes = [(time_or_end(event), _shows_dc_or_election(event)) for event in events]
-    for absence in absences_of(incident, node):
+    for absence in absences_of(data, node):
         left_us = absence.noticed_us if absence.observers else absence.begin.earliest_us
         changes.append((left_us or END_OF_TIME, False))
     was_dc_at_start = events and events[0].kind != "dc-takeover" and events[0].value != "S_ELECTION" and changes[0][1]

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from itertools import pairwise
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import ConstraintEdge, constraint_edges, name_and_parent_names
 from ha_report.cluster.config.lookups import group_of
 from ha_report.cluster.model.core import base_name
@@ -11,9 +11,9 @@ from ha_report.cluster.operations.folded_failures import failures
 from ha_report.history.last_state import is_down_now, stopped_everywhere
 
 
-def blocking_roots(incident: Incident, stopped: list[str]) -> dict[str, list[ConstraintEdge]]:
+def blocking_roots(data: ClusterData, stopped: list[str]) -> dict[str, list[ConstraintEdge]]:
     """Return the stopped resources that wait for no other, each with the edges of the resources that wait for it."""
-    needs = _blocking_edges(incident, stopped)
+    needs = _blocking_edges(data, stopped)
     root_cache: dict[str, str] = {}
     roots: dict[str, list[ConstraintEdge]] = {}
     for name in stopped:
@@ -36,9 +36,9 @@ def _end_of_chain(name: str, needs: dict[str, ConstraintEdge], root_cache: dict[
     return root
 
 
-def waiting_for(incident: Incident, name: str) -> list[ConstraintEdge]:
+def waiting_for(data: ClusterData, name: str) -> list[ConstraintEdge]:
     """Return the resources that are down because they wait for `name`, directly or through others."""
-    waiting = _dependents_by_resource(incident)
+    waiting = _dependents_by_resource(data)
     edges: dict[str, ConstraintEdge] = {}
     names = [name]
     while names:
@@ -49,30 +49,30 @@ def waiting_for(incident: Incident, name: str) -> list[ConstraintEdge]:
     return list(edges.values())
 
 
-@per_incident
-def _dependents_by_resource(incident: Incident) -> dict[str, list[ConstraintEdge]]:
+@per_cluster
+def _dependents_by_resource(data: ClusterData) -> dict[str, list[ConstraintEdge]]:
     """Return for each resource that is not known to run the resources that are down and need it directly."""
-    failed = {failure.resource for failure in failures(incident)}
-    failed |= {base_name(state.id) for state in incident.resources if state.failed}
-    down = [name for name in stopped_everywhere(incident) if is_down_now(incident, name)]
+    failed = {failure.resource for failure in failures(data)}
+    failed |= {base_name(state.id) for state in data.resources if state.failed}
+    down = [name for name in stopped_everywhere(data) if is_down_now(data, name)]
     by_needed: dict[str, list[ConstraintEdge]] = defaultdict(list)
-    for edge in _blocking_edges(incident, list(dict.fromkeys([*failed, *down]))).values():
+    for edge in _blocking_edges(data, list(dict.fromkeys([*failed, *down]))).values():
         if edge.dependent not in failed:
             by_needed[edge.needed].append(edge)
     return dict(by_needed)
 
 
-def _blocking_edges(incident: Incident, stopped: list[str]) -> dict[str, ConstraintEdge]:
+def _blocking_edges(data: ClusterData, stopped: list[str]) -> dict[str, ConstraintEdge]:
     """Return for each stopped resource its edge to the first other stopped one that it needs."""
     by_alias: dict[str, list[str]] = defaultdict(list)  # by each name that constraints may use
     for name in stopped:
-        for alias in name_and_parent_names(incident, name):
+        for alias in name_and_parent_names(data, name):
             by_alias[alias].append(name)
     needs: dict[str, ConstraintEdge] = {}
-    for group in {group.id: group for name in stopped if (group := group_of(incident, name))}.values():
+    for group in {group.id: group for name in stopped if (group := group_of(data, name))}.values():
         members = [name for name in group.children if name in by_alias]
         needs |= {then: ConstraintEdge("order", then, first) for first, then in pairwise(members)}
-    for edge in constraint_edges(incident):
+    for edge in constraint_edges(data):
         if edge.constraint and edge.is_mandatory and not edge.is_role_specific and edge.needed in by_alias:
             first = by_alias[edge.needed][0]
             for name in by_alias.get(edge.dependent, ()):

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident, per_incident, per_window
+from ha_report.cluster.cluster_data import ClusterData, per_cluster, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, QUICK_RECOVERY, SETTLED
@@ -23,58 +23,56 @@ _RECOVERIES = (FactKind.CLEANED_UP, FactKind.BANNED)
 
 
 @per_window
-def disruptions_of(incident: Incident) -> list[Disruption]:
+def disruptions_of(data: ClusterData) -> list[Disruption]:
     """Return the incidents in order of time, those without a time last."""
-    if incident.whole:
-        shown = (each for each in disruptions_of(incident.whole) if is_in_window(incident, each))
+    if data.whole:
+        shown = (each for each in disruptions_of(data.whole) if is_in_window(data, each))
         return [each._replace(number=number) for number, each in enumerate(shown, 1)]
-    unplanned = (group for group in _groups(incident) if not _is_planned(incident, group))
-    return [
-        _disruption(incident, group, number, _request(incident, group)) for number, group in enumerate(unplanned, 1)
-    ]
+    unplanned = (group for group in _groups(data) if not _is_planned(data, group))
+    return [_disruption(data, group, number, _request(data, group)) for number, group in enumerate(unplanned, 1)]
 
 
-def planned_work_of(incident: Incident) -> list[Disruption]:
+def planned_work_of(data: ClusterData) -> list[Disruption]:
     """Return the planned work in order of time.  All that one request moved is one piece of work."""
     by_request = {
         period: [TroublePiece(order_of(period), period.span[1], frozenset(), [period], lasts=period.lasts)]
-        for period in planned_periods(incident)
+        for period in planned_periods(data)
     }
     work = []
-    for group in _groups(incident):
-        if not _is_planned(incident, group):
+    for group in _groups(data):
+        if not _is_planned(data, group):
             continue
-        if request := _request(incident, group):
+        if request := _request(data, group):
             by_request.setdefault(request, []).extend(group)
         else:
-            work.append(_disruption(incident, group, None, None))
-    work += [_disruption(incident, group, None, request) for request, group in by_request.items()]
-    return sorted((each for each in work if is_in_window(incident, each)), key=lambda disruption: disruption.span)
+            work.append(_disruption(data, group, None, None))
+    work += [_disruption(data, group, None, request) for request, group in by_request.items()]
+    return sorted((each for each in work if is_in_window(data, each)), key=lambda disruption: disruption.span)
 
 
-def is_in_window(incident: Incident, disruption: Disruption) -> bool:
+def is_in_window(data: ClusterData, disruption: Disruption) -> bool:
     """Say whether the asked window touches an incident.  Without a status, one that is not over ends with its last fact."""
     begin_us, end_us = disruption.span
-    if disruption.lasts and not incident.snapshots:
+    if disruption.lasts and not data.snapshots:
         failed = (fact.span[1] for fact in disruption.troubles if fact.end)
         end_us = max(begin_us, *failed, *map(order_of, disruption.facts))
-    return begin_us == END_OF_TIME or incident.asked.meets(begin_us, end_us)
+    return begin_us == END_OF_TIME or data.asked.meets(begin_us, end_us)
 
 
-@per_incident
-def _groups(incident: Incident) -> list[list[TroublePiece]]:
+@per_cluster
+def _groups(data: ClusterData) -> list[list[TroublePiece]]:
     """Return the pieces that belong together, in order of time."""
-    pieces = [*trouble_pieces(incident), *(outage_piece(incident, outage) for outage in service_outages(incident))]
+    pieces = [*trouble_pieces(data), *(outage_piece(data, outage) for outage in service_outages(data))]
     pieces.sort(key=lambda piece: piece.begin_us)
     positions = range(len(pieces))
-    links = [*_links_by_fact(pieces), *_links_by_time(incident, pieces)]
+    links = [*_links_by_fact(pieces), *_links_by_time(data, pieces)]
     groups = grouped(positions, representatives(positions, links).get).values()
-    firsts = representatives(positions, [*links, *_links_by_rebalancing(incident, pieces, groups)])
+    firsts = representatives(positions, [*links, *_links_by_rebalancing(data, pieces, groups)])
     return [[pieces[position] for position in group] for group in grouped(positions, firsts.get).values()]
 
 
 def _links_by_rebalancing(
-    incident: Incident, pieces: Sequence[TroublePiece], groups: Iterable[list[int]]
+    data: ClusterData, pieces: Sequence[TroublePiece], groups: Iterable[list[int]]
 ) -> Iterator[_Link]:
     """Link moves that nobody asked for to the trouble or outage just before them, which shifted the load."""
     moves: list[list[int]] = []
@@ -102,7 +100,7 @@ def _links_by_rebalancing(
             near = [edge for edge in near if edge[1] in unsettled]
         if near:
             time_us, position, is_trouble = max(near)
-            request = _request(incident, [pieces[first]])
+            request = _request(data, [pieces[first]])
             if request is None or (is_trouble and (request.kind in _RECOVERIES or order_of(request) < time_us)):
                 yield position, first
 
@@ -115,7 +113,7 @@ def _links_by_fact(pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
                 yield holders[fact.id], position
 
 
-def _links_by_time(incident: Incident, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
+def _links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
     """Link each piece to the one of the same subject that ended last, unless the cluster had settled since."""
     effects = {fact.id for piece in pieces if piece.trouble for fact in piece.shared}
     latest: dict[str | None, int] = {}
@@ -128,7 +126,7 @@ def _links_by_time(incident: Incident, pieces: Sequence[TroublePiece]) -> Iterat
         for subject in piece.subjects:
             before = latest.setdefault(subject, position)
             end_us = pieces[before].end_us
-            if _continues(incident, piece, end_us, is_trouble=position in troubled, after_trouble=before in troubled):
+            if _continues(data, piece, end_us, is_trouble=position in troubled, after_trouble=before in troubled):
                 yield before, position
                 if not troubled.isdisjoint((before, position)):
                     troubled |= {before, position}
@@ -136,14 +134,14 @@ def _links_by_time(incident: Incident, pieces: Sequence[TroublePiece]) -> Iterat
                 latest[subject] = position
 
 
-def _continues(incident: Incident, piece: TroublePiece, end_us: int, *, is_trouble: bool, after_trouble: bool) -> bool:
+def _continues(data: ClusterData, piece: TroublePiece, end_us: int, *, is_trouble: bool, after_trouble: bool) -> bool:
     """Say whether a piece continues what ended at `end_us`.  Planned work that is complete, or new, stands apart."""
     if piece.begin_us < end_us:
         return True
     if piece.begin_us - end_us > SETTLED:
         return False
     if piece.outage and not is_trouble:
-        return request_before(incident, piece.outage, end_us) is None
+        return request_before(data, piece.outage, end_us) is None
     return after_trouble
 
 
@@ -151,49 +149,47 @@ def _is_intended(piece: TroublePiece) -> bool:
     return piece.outage is not None and piece.outage.facts[0].how in INTENDED_DOWNTIME
 
 
-def _request(incident: Incident, group: Sequence[TroublePiece]) -> Fact | None:
+def _request(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
     """Return what made the cluster stop the first service, if no trouble did."""
     outage = group[0].outage
     if outage is None or outage.facts[0].follows:
         return None
-    return request_before(incident, outage) or return_before(incident, outage)
+    return request_before(data, outage) or return_before(data, outage)
 
 
-def _is_planned(incident: Incident, group: Sequence[TroublePiece]) -> bool:
+def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
     """Say whether a request explains a group.  One that leaves a service down without disabling it is an incident."""
     if _is_intended(group[0]):
         return True
     if any(piece.trouble or piece.lasts for piece in group):
         return False
-    request = _request(incident, group)
+    request = _request(data, group)
     if request is None and group[0].shared[0].how != "request":
         return False
-    return not _was_stranded(incident, _disruption(incident, group, None, request))
+    return not _was_stranded(data, _disruption(data, group, None, request))
 
 
-def _was_stranded(incident: Incident, work: Disruption) -> bool:
+def _was_stranded(data: ClusterData, work: Disruption) -> bool:
     """Say whether a request left a service with nowhere to run, although nobody had asked for it to stop."""
     for outage in work.outages:
         if likely_length_us(outage.length) < QUICK_RECOVERY:
             continue
-        for phase in phases_of(incident, work, outage):
+        for phase in phases_of(data, work, outage):
             wait = phase.longest
             is_long_wait = phase.kind is PhaseKind.NOWHERE_TO_RUN and wait.length_us >= QUICK_RECOVERY
-            if is_long_wait and not is_meant_to_stop(
-                incident, outage, work.request, (wait.begin_us + wait.end_us) // 2
-            ):
+            if is_long_wait and not is_meant_to_stop(data, outage, work.request, (wait.begin_us + wait.end_us) // 2):
                 return True
     return False
 
 
 def _disruption(
-    incident: Incident, group: Sequence[TroublePiece], number: int | None, request: Fact | None
+    data: ClusterData, group: Sequence[TroublePiece], number: int | None, request: Fact | None
 ) -> Disruption:
     troubles = sorted((piece.trouble for piece in group if piece.trouble), key=_cause_first)
     outages = tuple(piece.outage for piece in group if piece.outage)
     facts = {fact.id: fact for piece in group for fact in piece.shared}
     for outage in outages:
-        facts |= {move.id: move for fact in outage.facts for move in facts_following(incident, fact, *TRANSFERS)}
+        facts |= {move.id: move for fact in outage.facts for move in facts_following(data, fact, *TRANSFERS)}
     lasts = any(piece.lasts for piece in group)
     ends = [piece.end_us for piece in group if piece.end_us != END_OF_TIME]
     return Disruption(

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import ConstraintEdge, constraint_edges, outermost_resource
 from ha_report.cluster.config.lookups import (
     agent_of,
@@ -37,76 +37,76 @@ class ClientService(NamedTuple):
     resources: tuple[str, ...]  # primitives
 
 
-@per_incident
-def services_of(incident: Incident) -> list[ClientService]:
+@per_cluster
+def services_of(data: ClusterData) -> list[ClientService]:
     """Return the services.  Without a configuration, only the groups in a status bind resources together."""
-    names = [name for name in _resource_names(incident) if _serves_clients(incident, name)]
-    firsts = representatives((_top(incident, name) for name in names), _bindings(incident))
+    names = [name for name in _resource_names(data) if _serves_clients(data, name)]
+    firsts = representatives((_top(data, name) for name in names), _bindings(data))
     return [
-        ClientService(_service_name(incident, members), tuple(members))
-        for members in grouped(names, lambda name: firsts[_top(incident, name)]).values()
+        ClientService(_service_name(data, members), tuple(members))
+        for members in grouped(names, lambda name: firsts[_top(data, name)]).values()
     ]
 
 
-def service_of(incident: Incident, resource: str) -> ClientService | None:
+def service_of(data: ClusterData, resource: str) -> ClientService | None:
     """Return the service that a primitive is a part of; None if it serves only the cluster."""
-    return _services_by_resource(incident).get(resource)
+    return _services_by_resource(data).get(resource)
 
 
-@per_incident
-def family_of(incident: Incident, resource: str) -> str:
+@per_cluster
+def family_of(data: ClusterData, resource: str) -> str:
     """Return a key that is the same for resources that any constraints connect.
 
     Without a configuration all resources have the same key, since any may depend on any other.
     """
-    if next(configurations(incident), None) is None:
+    if next(configurations(data), None) is None:
         return ""
-    top = _top(incident, resource)
-    return _families(incident).get(top, top)
+    top = _top(data, resource)
+    return _families(data).get(top, top)
 
 
-@per_incident
-def _families(incident: Incident) -> dict[str, str]:
-    links = [_ends(incident, edge) for edge in constraint_edges(incident)]
+@per_cluster
+def _families(data: ClusterData) -> dict[str, str]:
+    links = [_ends(data, edge) for edge in constraint_edges(data)]
     return representatives((name for name, _ in links), links)
 
 
-@per_incident
-def _services_by_resource(incident: Incident) -> dict[str, ClientService]:
-    return {name: service for service in services_of(incident) for name in service.resources}
+@per_cluster
+def _services_by_resource(data: ClusterData) -> dict[str, ClientService]:
+    return {name: service for service in services_of(data) for name in service.resources}
 
 
-def _resource_names(incident: Incident) -> list[str]:
-    return list(dict.fromkeys([*(base_name(row.id) for row in incident.resources), *history_of(incident).periods]))
+def _resource_names(data: ClusterData) -> list[str]:
+    return list(dict.fromkeys([*(base_name(row.id) for row in data.resources), *history_of(data).periods]))
 
 
-def _serves_clients(incident: Incident, name: str) -> bool:
-    return is_user_service(incident, name) and not _SENSOR_AGENTS.fullmatch(_agent_name(incident, name))
+def _serves_clients(data: ClusterData, name: str) -> bool:
+    return is_user_service(data, name) and not _SENSOR_AGENTS.fullmatch(_agent_name(data, name))
 
 
-def _agent_name(incident: Incident, name: str) -> str:
-    return agent_type(agent_of(incident, name)) or ""
+def _agent_name(data: ClusterData, name: str) -> str:
+    return agent_type(agent_of(data, name)) or ""
 
 
-@per_incident
-def _top(incident: Incident, name: str) -> str:
+@per_cluster
+def _top(data: ClusterData, name: str) -> str:
     """Return the outermost group or clone that holds a resource, according to a configuration or a status."""
-    configured = outermost_resource(incident, name)
+    configured = outermost_resource(data, name)
     if configured != name:
         return configured
-    return next((base_name(state.parent) for state in states_of(incident, name) if state.parent), name)
+    return next((base_name(state.parent) for state in states_of(data, name) if state.parent), name)
 
 
-def _ends(incident: Incident, edge: ConstraintEdge) -> tuple[str, str]:
-    return _top(incident, edge.dependent), _top(incident, edge.needed)
+def _ends(data: ClusterData, edge: ConstraintEdge) -> tuple[str, str]:
+    return _top(data, edge.dependent), _top(data, edge.needed)
 
 
-def _bindings(incident: Incident) -> Iterator[tuple[str, str]]:
+def _bindings(data: ClusterData) -> Iterator[tuple[str, str]]:
     """Yield the pairs that belong to one service.  A clone that several services rest on is a service of its own."""
     direct, on_clones = [], []
-    for edge in filter(_binds, constraint_edges(incident)):
-        dependent, needed = _ends(incident, edge)
-        if _is_plain_clone(incident, needed) and not _is_plain_clone(incident, dependent):
+    for edge in filter(_binds, constraint_edges(data)):
+        dependent, needed = _ends(data, edge)
+        if _is_plain_clone(data, needed) and not _is_plain_clone(data, dependent):
             on_clones.append((dependent, needed))
         else:
             direct.append((dependent, needed))
@@ -124,17 +124,17 @@ def _binds(edge: ConstraintEdge) -> bool:
     return edge.is_role_specific or edge.constraint.score in _INFINITE_SCORES
 
 
-def _is_plain_clone(incident: Incident, name: str) -> bool:
-    is_cloned = not multi_node_resources(incident).isdisjoint(primitives_in(incident, name))
-    return is_cloned and not is_promotable(incident, name)
+def _is_plain_clone(data: ClusterData, name: str) -> bool:
+    is_cloned = not multi_node_resources(data).isdisjoint(primitives_in(data, name))
+    return is_cloned and not is_promotable(data, name)
 
 
-def _service_name(incident: Incident, members: Sequence[str]) -> str:
+def _service_name(data: ClusterData, members: Sequence[str]) -> str:
     """Return the name of the part that people would call the service by."""
-    tops = grouped(members, lambda name: _top(incident, name))
+    tops = grouped(members, lambda name: _top(data, name))
 
     def prominence(top: str) -> tuple[bool, int, bool]:
-        is_supporting = all(_SUPPORTING_AGENTS.fullmatch(_agent_name(incident, name)) for name in tops[top])
-        return not is_supporting, len(tops[top]), is_promotable(incident, top)
+        is_supporting = all(_SUPPORTING_AGENTS.fullmatch(_agent_name(data, name)) for name in tops[top])
+        return not is_supporting, len(tops[top]), is_promotable(data, top)
 
     return max(tops, key=prominence)

@@ -5,7 +5,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, TICKET
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import has_sap
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import TIMED_OUT
@@ -51,32 +51,30 @@ class RecoveryCourse(NamedTuple):
         return [reason for reason in self.reasons if reason not in self.obstacles]
 
 
-def course_of(incident: Incident, disruption: Disruption) -> RecoveryCourse:
+def course_of(data: ClusterData, disruption: Disruption) -> RecoveryCourse:
     """Return the course of an incident's longest outage, as far as the logs show it."""
     outage = disruption.main_outage
-    course = _course_of_outage(incident, disruption, outage) if outage else RecoveryCourse()
-    return course._replace(
-        race=tuple(race_statements(incident, disruption)), replication=_replication(incident, disruption)
-    )
+    course = _course_of_outage(data, disruption, outage) if outage else RecoveryCourse()
+    return course._replace(race=tuple(race_statements(data, disruption)), replication=_replication(data, disruption))
 
 
-def other_courses_of(incident: Incident, disruption: Disruption) -> tuple[RecoveryCourse, ...]:
+def other_courses_of(data: ClusterData, disruption: Disruption) -> tuple[RecoveryCourse, ...]:
     """Return the courses of an incident's other outages, in order of time."""
     main = disruption.main_outage
     others = [outage for outage in disruption.outages if outage is not main]
-    courses = (_course_of_outage(incident, disruption, outage) for outage in others[:MAX_OTHER_COURSES])
+    courses = (_course_of_outage(data, disruption, outage) for outage in others[:MAX_OTHER_COURSES])
     return tuple(course for course in courses if course.phases)
 
 
-def _course_of_outage(incident: Incident, disruption: Disruption, outage: ServiceOutage) -> RecoveryCourse:
-    phases = phases_of(incident, disruption, outage)
+def _course_of_outage(data: ClusterData, disruption: Disruption, outage: ServiceOutage) -> RecoveryCourse:
+    phases = phases_of(data, disruption, outage)
     if not phases:
         return RecoveryCourse()
     longest = max(phases, key=lambda phase: likely_length_us(phase.length))
     explained = [phase for phase in phases if phase is longest or _is_notable(phase)]
     if outage.end is None:  # what matters is what it still waits for
-        explained = [phase for phase in phases if phase.kind in _WAITS and phase.last.end_us == incident.window_us[1]]
-    reasons = {phase.kind: tuple(_reasons(incident, disruption, outage, phase.longest)) for phase in explained}
+        explained = [phase for phase in phases if phase.kind in _WAITS and phase.last.end_us == data.window_us[1]]
+    reasons = {phase.kind: tuple(_reasons(data, disruption, outage, phase.longest)) for phase in explained}
     return RecoveryCourse(
         service=outage.service,
         begin=outage.begin,
@@ -84,7 +82,7 @@ def _course_of_outage(incident: Incident, disruption: Disruption, outage: Servic
         longest=longest.kind,
         reasons=tuple(chain.from_iterable(reasons.values())),
         obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
-        ended_by=_ending(incident, disruption, outage, phases) if outage.end else None,
+        ended_by=_ending(data, disruption, outage, phases) if outage.end else None,
     )
 
 
@@ -92,26 +90,26 @@ def _is_notable(phase: OutagePhase) -> bool:
     return phase.kind is PhaseKind.NOWHERE_TO_RUN or likely_length_us(phase.length) >= QUICK_RECOVERY
 
 
-def _replication(incident: Incident, disruption: Disruption) -> tuple[Statement, ...]:
-    if not has_sap(incident):
+def _replication(data: ClusterData, disruption: Disruption) -> tuple[Statement, ...]:
+    if not has_sap(data):
         return ()
     from ha_report.incidents.sap_replicas import replica_statements  # noqa: PLC0415 - only for SAP
 
-    return replica_statements(incident, disruption)
+    return replica_statements(data, disruption)
 
 
 def _reasons(
-    incident: Incident, disruption: Disruption, outage: ServiceOutage, stretch: PhaseStretch
+    data: ClusterData, disruption: Disruption, outage: ServiceOutage, stretch: PhaseStretch
 ) -> Iterator[Statement]:
     if stretch.kind is PhaseKind.NOWHERE_TO_RUN:
-        yield from why_nowhere(incident, outage, (stretch.begin_us, stretch.end_us))
+        yield from why_nowhere(data, outage, (stretch.begin_us, stretch.end_us))
     elif stretch.kind is PhaseKind.FENCING:
-        yield from _fencing_reasons(incident, disruption, stretch)
+        yield from _fencing_reasons(data, disruption, stretch)
     elif stretch.kind is PhaseKind.DETECTION and (trouble := noticed_trouble(disruption, outage)):
         if trouble.kind is FactKind.ABSENT:
-            yield from _membership_timeouts(incident, trouble, stretch)
+            yield from _membership_timeouts(data, trouble, stretch)
         else:
-            yield from _monitor_settings(incident, trouble)
+            yield from _monitor_settings(data, trouble)
     elif (result := stretch.result) and stretch.length_us > ROUNDING:
         length = duration_text(stretch.length_us / SECOND)
         words = {"operation": result.operation, "resource": result.resource, "length": length}
@@ -122,20 +120,20 @@ def _reasons(
         yield Statement(text, (outage.facts[0].id,), distinct_sources(result))
 
 
-def _fencing_reasons(incident: Incident, disruption: Disruption, stretch: PhaseStretch) -> Iterator[Statement]:
-    delays = delays_between(incident, stretch.begin_us, stretch.end_us)
+def _fencing_reasons(data: ClusterData, disruption: Disruption, stretch: PhaseStretch) -> Iterator[Statement]:
+    delays = delays_between(data, stretch.begin_us, stretch.end_us)
     for fact in disruption.troubles:
         if not stretch.begin_us <= order_of(fact) <= stretch.end_us:
             continue
         if fact.kind is FactKind.FENCING_FAILED:
-            yield describe_start(incident, [fact], None)
+            yield describe_start(data, [fact], None)
         elif fact.kind is FactKind.FENCED:
             yield from (delay_statement(delays[node], fact) for node in fact.others if node in delays)
 
 
-def _membership_timeouts(incident: Incident, absence: Fact, stretch: PhaseStretch) -> Iterator[Statement]:
+def _membership_timeouts(data: ClusterData, absence: Fact, stretch: PhaseStretch) -> Iterator[Statement]:
     """Yield the timeouts that corosync logged then, or else the configured one."""
-    lines = between(events_of(incident, "token-lost"), stretch.begin_us, stretch.end_us)
+    lines = between(events_of(data, "token-lost"), stretch.begin_us, stretch.end_us)
     for line in lines:
         if match := TOKEN_AND_CONSENSUS.search(line.text):
             token, consensus = (duration_text(int(number) / SECOND_MS) for number in match.groups())
@@ -146,56 +144,56 @@ def _membership_timeouts(incident: Incident, absence: Fact, stretch: PhaseStretc
             )
             yield Statement(text, (absence.id,), distinct_sources(line))
             return
-    timeout = token_timeout_at(incident, absence.node, absence.time_us)
+    timeout = token_timeout_at(data, absence.node, absence.time_us)
     if timeout and (lines or not timeout.is_token):
         text = Phrase('The setting "{setting}" decides how long a node may be silent', setting=timeout.setting)
         yield Statement(text, (absence.id,), (timeout.source,))
 
 
-def _monitor_settings(incident: Incident, failure: Fact) -> Iterator[Statement]:
-    if interval_ms := _intervals_by_failure(incident)[failure.id]:
+def _monitor_settings(data: ClusterData, failure: Fact) -> Iterator[Statement]:
+    if interval_ms := _intervals_by_failure(data)[failure.id]:
         length = duration_text(interval_ms / SECOND_MS)
         text = Phrase("{resource} was checked every {length}", resource=failure.resource, length=length)
         yield statement_of(text, [failure])
     if failure.how == "timed out":
         yield statement_of(Phrase("The check hung, and counted as failed only at its timeout"), [failure])
-    elif (run_us := failed_run_us(incident, str(failure.resource), failure.node, order_of(failure))) >= QUICK_RECOVERY:
+    elif (run_us := failed_run_us(data, str(failure.resource), failure.node, order_of(failure))) >= QUICK_RECOVERY:
         text = Phrase("The check that failed took {length}", length=duration_text(run_us / SECOND))
         yield statement_of(text, [failure])
 
 
-@per_incident
-def _intervals_by_failure(incident: Incident) -> dict[str, int | None]:
-    return {fact.id: failure.first.interval_ms for failure, fact in failed_facts(incident).items()}
+@per_cluster
+def _intervals_by_failure(data: ClusterData) -> dict[str, int | None]:
+    return {fact.id: failure.first.interval_ms for failure, fact in failed_facts(data).items()}
 
 
 def _ending(
-    incident: Incident, disruption: Disruption, outage: ServiceOutage, phases: Sequence[OutagePhase]
+    data: ClusterData, disruption: Disruption, outage: ServiceOutage, phases: Sequence[OutagePhase]
 ) -> Statement | None:
     """Return what let the cluster go on after the last time at which it could not."""
     waits = [phase.last for phase in phases if phase.kind in _WAITS]
     if not waits:
         return None
-    wait, clock = max(waits, key=lambda stretch: stretch.end_us), time_formatter(incident)
+    wait, clock = max(waits, key=lambda stretch: stretch.end_us), time_formatter(data)
     if wait.kind is PhaseKind.FENCING:
         confirmed = [fact for fact in disruption.troubles if fact.kind is FactKind.FENCING_CONFIRMED]
-        return describe_start(incident, confirmed[-1:], clock) if confirmed else None
-    obstacles = obstacles_during(incident, outage, (wait.begin_us, wait.end_us))
+        return describe_start(data, confirmed[-1:], clock) if confirmed else None
+    obstacles = obstacles_during(data, outage, (wait.begin_us, wait.end_us))
     lifted = next((fact for fact in obstacles if fact.span[1] <= wait.end_us + CLOCK_SKEW), None)
     if lifted and lifted.follows is None:
-        change = change_at(incident, lifted.span[1])
+        change = change_at(data, lifted.span[1])
         if change:
-            return describe_start(incident, [change], clock)
+            return describe_start(data, [change], clock)
         return describe_end([lifted], clock)
     span = max(wait.begin_us, wait.end_us - NAMED_COMMAND_CHANGES_CIB), wait.end_us + ROUNDING
-    actions = [*facts_during(incident, span, FactKind.CLEANED_UP), *facts_during(incident, span, FactKind.CHANGED)]
-    if repairs := [fact for fact in actions if _may_release(incident, fact, outage.service)]:
-        return describe_start(incident, repairs[-1:], clock)
+    actions = [*facts_during(data, span, FactKind.CLEANED_UP), *facts_during(data, span, FactKind.CHANGED)]
+    if repairs := [fact for fact in actions if _may_release(data, fact, outage.service)]:
+        return describe_start(data, repairs[-1:], clock)
     return describe_end([lifted], clock) if lifted else None
 
 
-def _may_release(incident: Incident, action: Fact, service: str) -> bool:
-    if action.resource and family_of(incident, action.resource) != family_of(incident, service):
+def _may_release(data: ClusterData, action: Fact, service: str) -> bool:
+    if action.resource and family_of(data, action.resource) != family_of(data, service):
         return False
     if action.how == COMMAND:
         return _REPAIR_COMMAND.search(str(action.detail)) is not None

@@ -5,7 +5,7 @@ Source: `schedule_stonith_command()` in daemons/fenced/fenced_commands.c of Pace
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.fencing import is_unfencing
@@ -37,20 +37,20 @@ def delay_statement(line: Event, fact: Fact) -> Statement:
     return Statement(text, (fact.id,), distinct_sources(line))
 
 
-def delays_between(incident: Incident, begin_us: int, end_us: int) -> dict[str | None, Event]:
+def delays_between(data: ClusterData, begin_us: int, end_us: int) -> dict[str | None, Event]:
     """Return each node's line on a fence delay.  The detail log has the longer one, with the settings."""
-    lines = between(events_of(incident, "fencing-delayed"), begin_us - CLOCK_SKEW, end_us)
+    lines = between(events_of(data, "fencing-delayed"), begin_us - CLOCK_SKEW, end_us)
     return {line.writer: line for line in sorted(lines, key=lambda line: len(line.text))}
 
 
-def race_statements(incident: Incident, disruption: Disruption) -> Iterator[Statement]:
+def race_statements(data: ClusterData, disruption: Disruption) -> Iterator[Statement]:
     """Yield that two nodes asked to fence each other before either had succeeded, and what chose the winner."""
     fenced = [fact for fact in disruption.troubles if fact.kind is FactKind.FENCED]
     if not fenced:
         return
     first, end_us = fenced[0], order_of(fenced[0])
     requests: dict[tuple[str | None, str | None], int] = {}
-    for line in between(events_of(incident, "fencing-requested"), disruption.span[0], end_us):
+    for line in between(events_of(data, "fencing-requested"), disruption.span[0], end_us):
         if line.time_us and line.writer != line.node and not is_unfencing(line):
             requests.setdefault((line.writer, line.node), line.time_us)
     loser = first.node
@@ -62,7 +62,7 @@ def race_statements(incident: Incident, disruption: Disruption) -> Iterator[Stat
         yield statement_of(Phrase("{winner} and {loser} fenced each other", **nodes), fenced)
         return
     yield statement_of(Phrase("{winner} and {loser} asked to fence each other, and {winner} won", **nodes), [first])
-    delays = delays_between(incident, disruption.span[0], end_us)
+    delays = delays_between(data, disruption.span[0], end_us)
     lead_us = requests[loser, winner] - requests[winner, loser]
     if _delay_s(delays.get(loser)) > _delay_s(delays.get(winner)):
         yield delay_statement(delays[loser], first)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.changes.model import CONFIGURATION_KINDS
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import between, events_of
@@ -32,21 +32,21 @@ _MAX_REASONS = 4
 _Span = tuple[int, int]
 
 
-@per_incident
-def why_nowhere(incident: Incident, outage: ServiceOutage, span: _Span) -> list[Statement]:
+@per_cluster
+def why_nowhere(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[Statement]:
     """Return what kept a service off every node in the middle of `span`; nothing if that is not known for each."""
-    if obstacles := obstacles_during(incident, outage, span):
-        return [_obstacle_statement(incident, fact) for fact in obstacles[:_MAX_REASONS]]
-    return list(_reasons_of_scheduler(incident, outage, span))[:_MAX_REASONS]
+    if obstacles := obstacles_during(data, outage, span):
+        return [_obstacle_statement(data, fact) for fact in obstacles[:_MAX_REASONS]]
+    return list(_reasons_of_scheduler(data, outage, span))[:_MAX_REASONS]
 
 
-def obstacles_during(incident: Incident, outage: ServiceOutage, span: _Span) -> list[Fact]:
+def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[Fact]:
     """Return the bans, standbys and the like in the middle of `span`, provided that they left no node."""
     time_us = sum(span) // 2
-    names = {name for part in _down_at(outage, time_us) for name in name_and_parent_names(incident, str(part.resource))}
+    names = {name for part in _down_at(outage, time_us) for name in name_and_parent_names(data, str(part.resource))}
     kinds = FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.MAINTENANCE
-    left, obstacles = set(known_nodes(incident)), []
-    for fact in facts_during(incident, (time_us, time_us), *kinds):
+    left, obstacles = set(known_nodes(data)), []
+    for fact in facts_during(data, (time_us, time_us), *kinds):
         if order_of(fact) > time_us or (fact.resource and fact.resource not in names):
             continue
         if fact.kind is FactKind.NO_QUORUM:
@@ -61,9 +61,9 @@ def obstacles_during(incident: Incident, outage: ServiceOutage, span: _Span) -> 
     return [] if left else obstacles
 
 
-def change_at(incident: Incident, time_us: int | None) -> Fact | None:
+def change_at(data: ClusterData, time_us: int | None) -> Fact | None:
     """Return the change of the configuration at the very time at which a standby or a ban began or ended."""
-    changes = facts_during(incident, (time_us, time_us), FactKind.CHANGED) if time_us else []
+    changes = facts_during(data, (time_us, time_us), FactKind.CHANGED) if time_us else []
     exact = [fact for fact in changes if fact.how in CONFIGURATION_KINDS and fact.time_us == time_us]
     return exact[0] if len(exact) == 1 else None
 
@@ -72,15 +72,15 @@ def _down_at(outage: ServiceOutage, time_us: int) -> list[Fact]:
     return [fact for fact in outage.facts if fact.span[0] <= time_us <= fact.span[1]]
 
 
-def _obstacle_statement(incident: Incident, fact: Fact) -> Statement:
+def _obstacle_statement(data: ClusterData, fact: Fact) -> Statement:
     if fact.kind is FactKind.ABSENT:
         return statement_of(Phrase("{node} was out of the cluster", node=fact.node), [fact])
     if fact.kind is FactKind.BANNED and fact.how == "failures":
-        return statement_of(_failure_ban_text(incident, fact), [fact])
-    if fact.follows is None and (change := change_at(incident, fact.time_us)):
-        made = describe_start(incident, [change], time_formatter(incident))
+        return statement_of(_failure_ban_text(data, fact), [fact])
+    if fact.follows is None and (change := change_at(data, fact.time_us)):
+        made = describe_start(data, [change], time_formatter(data))
     else:
-        made = describe_start(incident, [fact], time_formatter(incident))
+        made = describe_start(data, [fact], time_formatter(data))
     if fact.detail and fact.detail.startswith("cli-ban-"):
         return made._replace(
             text=Phrase("{what}; a manual move or ban stays in force until it is cleared", what=made.text)
@@ -88,24 +88,24 @@ def _obstacle_statement(incident: Incident, fact: Fact) -> Statement:
     return made
 
 
-def _failure_ban_text(incident: Incident, ban: Fact) -> Phrase:
+def _failure_ban_text(data: ClusterData, ban: Fact) -> Phrase:
     words = {"resource": ban.resource, "node": ban.node}
-    if ban.follows and fact_with_id(incident, ban.follows).detail == "start":
+    if ban.follows and fact_with_id(data, ban.follows).detail == "start":
         return Phrase("After its failed start, {resource} was barred from {node}", **words)
     return Phrase("{resource} had reached its limit of failures (migration-threshold) on {node}", **words)
 
 
-def _reasons_of_scheduler(incident: Incident, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
+def _reasons_of_scheduler(data: ClusterData, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
     """Yield the roots of the reasons in the scheduler's input of that time, with the changes that set them."""
     time_us = sum(span) // 2
-    saved, parts = state_at(incident, time_us), _down_at(outage, time_us)
-    if outage.end is None and span[1] == incident.window_us[1]:
-        state = latest_evaluation(incident)
+    saved, parts = state_at(data, time_us), _down_at(outage, time_us)
+    if outage.end is None and span[1] == data.window_us[1]:
+        state = latest_evaluation(data)
     elif saved and saved.time_us and saved.time_us >= onset_us(outage.begin) - SETTLED:
         # The input that ordered a stop is older than the stop, and no other need follow it.
-        state = evaluate_cib(incident, saved)
+        state = evaluate_cib(data, saved)
     else:
-        yield from _reasons_in_logs(incident, outage, span)
+        yield from _reasons_in_logs(data, outage, span)
         return
     if state is None or not parts:
         return
@@ -116,24 +116,24 @@ def _reasons_of_scheduler(incident: Incident, outage: ServiceOutage, span: _Span
     for reason in merge_across_nodes(link for root in roots for link in links_of(root)):
         sources = (Source(state.file, reason.line),) if reason.line else ()
         yield Statement(_as_of_then(reason.text, outage), (parts[0].id,), sources)
-        changes = [fact for change, fact in change_facts(incident).items() if change.subject == reason.element]
+        changes = [fact for change, fact in change_facts(data).items() if change.subject == reason.element]
         if earlier := [fact for fact in changes if order_of(fact) <= time_us]:
-            yield describe_start(incident, earlier[-1:], time_formatter(incident))
+            yield describe_start(data, earlier[-1:], time_formatter(data))
 
 
-def _reasons_in_logs(incident: Incident, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
+def _reasons_in_logs(data: ClusterData, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
     """Yield the change after which the scheduler stopped a service, if it then had nothing left to do."""
     time_us, first = sum(span) // 2, outage.facts[0]
-    request = request_before(incident, outage)
+    request = request_before(data, outage)
     if request is None or request.kind is not FactKind.CHANGED:
         return
     if first.kind is not FactKind.DOWN or first.follows or first.how not in ("placement", None):
         return
-    lines = between(events_of(incident, "transition-calculated", "transition-ended"), span[0], time_us)
+    lines = between(events_of(data, "transition-calculated", "transition-ended"), span[0], time_us)
     if lines and lines[-1].text.endswith("Complete") and "Incomplete=0," in lines[-1].text:
         text = Phrase("The scheduler left {resource} stopped after a change", resource=first.resource)
         yield Statement(text, (first.id,), distinct_sources(lines[-1]))
-        yield describe_start(incident, [request], time_formatter(incident))
+        yield describe_start(data, [request], time_formatter(data))
 
 
 def _as_of_then(reason: str, outage: ServiceOutage) -> Phrase:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import between, events_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
@@ -64,25 +64,25 @@ class OutagePhase(NamedTuple):
     last: PhaseStretch
 
 
-def phases_of(incident: Incident, disruption: Disruption, outage: ServiceOutage) -> list[OutagePhase]:
+def phases_of(data: ClusterData, disruption: Disruption, outage: ServiceOutage) -> list[OutagePhase]:
     """Return the phases in the order in which they began; none if the logs do not show the outage."""
-    end_us = outage.end.latest_us if outage.end else incident.window_us[1]
+    end_us = outage.end.latest_us if outage.end else data.window_us[1]
     first, trouble = outage.facts[0], noticed_trouble(disruption, outage)
     if end_us is None or first.time_us is None or first.kind is FactKind.UNSEEN or not (trouble or first.node):
         return []
     phases, begin_us, earliest_us = [], first.time_us, outage.begin.earliest_us
     if trouble and not _began_with_fencing(disruption, outage):
-        begin_us = _noticed_us(incident, trouble)
+        begin_us = _noticed_us(data, trouble)
         if earliest_us and earliest_us < begin_us and trouble.detail in (None, "monitor"):
             length = Bounds(max(begin_us - min(order_of(trouble), first.time_us), 0), begin_us - earliest_us)
             stretch = PhaseStretch(PhaseKind.DETECTION, earliest_us, begin_us)
             phases.append(OutagePhase(PhaseKind.DETECTION, length, longest=stretch, last=stretch))
     if earliest_us and not phases and (trouble is None or trouble.detail != "monitor"):
         begin_us = earliest_us
-    work = [*_fencings(disruption, end_us), *_operations(incident, outage, begin_us, end_us)]
+    work = [*_fencings(disruption, end_us), *_operations(data, outage, begin_us, end_us)]
     if not work:
         return []
-    stretches = _explained(incident, outage, list(_in_sequence(work, begin_us, end_us)))
+    stretches = _explained(data, outage, list(_in_sequence(work, begin_us, end_us)))
     for kind, parts in grouped(stretches, lambda part: part.kind).items():
         length = total_length(at(part.length_us) for part in parts)
         phases.append(OutagePhase(kind, length, longest=max(parts, key=lambda part: part.length_us), last=parts[-1]))
@@ -109,9 +109,9 @@ def noticed_trouble(disruption: Disruption, outage: ServiceOutage) -> Fact | Non
     return None
 
 
-def _noticed_us(incident: Incident, trouble: Fact) -> int:
+def _noticed_us(data: ClusterData, trouble: Fact) -> int:
     if trouble.kind is FactKind.ABSENT and trouble.node:
-        absence = absence_at(incident, trouble.node, order_of(trouble))
+        absence = absence_at(data, trouble.node, order_of(trouble))
         if absence and absence.noticed_us:
             return absence.noticed_us
     return order_of(trouble)
@@ -127,11 +127,11 @@ def _fencings(disruption: Disruption, end_us: int) -> Iterator[PhaseStretch]:
             yield PhaseStretch(PhaseKind.FENCING, requested.pop(fact.node, order_of(fact)), min(fact.span[1], end_us))
 
 
-def _operations(incident: Incident, outage: ServiceOutage, begin_us: int, end_us: int) -> Iterator[PhaseStretch]:
+def _operations(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us: int) -> Iterator[PhaseStretch]:
     """Yield the operations on the parts of a service.  One whose request no line shows has no length."""
     for name in dict.fromkeys(fact.resource for fact in outage.facts if fact.resource):
         requested: dict[tuple[str | None, str | None], int] = {}
-        for event in between(_operation_events(incident, name), begin_us - ROUNDING, end_us):
+        for event in between(_operation_events(data, name), begin_us - ROUNDING, end_us):
             key = event.node, event.operation
             if event.time_us is None or event.operation not in _KIND_BY_OPERATION:
                 continue
@@ -142,9 +142,9 @@ def _operations(incident: Incident, outage: ServiceOutage, begin_us: int, end_us
                 yield PhaseStretch(kind, requested.pop(key, event.time_us), event.time_us, event)
 
 
-@per_incident
-def _operation_events(incident: Incident, resource: str) -> list[Event]:
-    return events_about(incident, [resource], *_REQUESTS, *_RESULTS)
+@per_cluster
+def _operation_events(data: ClusterData, resource: str) -> list[Event]:
+    return events_about(data, [resource], *_REQUESTS, *_RESULTS)
 
 
 def _in_sequence(work: Sequence[PhaseStretch], begin_us: int, end_us: int) -> Iterator[PhaseStretch]:
@@ -162,16 +162,16 @@ def _in_sequence(work: Sequence[PhaseStretch], begin_us: int, end_us: int) -> It
         yield PhaseStretch(PhaseKind.UNKNOWN, reached_us, end_us)
 
 
-def _explained(incident: Incident, outage: ServiceOutage, stretches: Sequence[PhaseStretch]) -> Iterator[PhaseStretch]:
+def _explained(data: ClusterData, outage: ServiceOutage, stretches: Sequence[PhaseStretch]) -> Iterator[PhaseStretch]:
     """Yield the stretches, with the pauses marked in which the service could run nowhere."""
     pauses = [part for part in stretches if part.kind is PhaseKind.UNKNOWN]
     longest = sorted(pauses, key=lambda part: part.length_us)[-_MAX_PAUSES:]
     for part in stretches:
         span = part.begin_us, part.end_us
-        if part not in longest or not why_nowhere(incident, outage, span):
+        if part not in longest or not why_nowhere(data, outage, span):
             yield part
             continue
-        lifted_us = min([part.end_us, *(fact.span[1] for fact in obstacles_during(incident, outage, span))])
+        lifted_us = min([part.end_us, *(fact.span[1] for fact in obstacles_during(data, outage, span))])
         if part.end_us - lifted_us <= ONE_SCHEDULER_RUN:
             yield part._replace(kind=PhaseKind.NOWHERE_TO_RUN)
         else:

@@ -1,7 +1,7 @@
 """Finds the requests that make a healthy cluster stop or move a service."""
 
 from ha_report.cluster.changes.model import CONFIGURATION_KINDS, RULE
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED
@@ -13,10 +13,10 @@ from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.trouble_pieces import onset_us
 
 
-@per_incident
-def planned_periods(incident: Incident) -> list[Fact]:
+@per_cluster
+def planned_periods(data: ClusterData) -> list[Fact]:
     """Return the times of maintenance mode, and the standbys and shutdowns on request, whose begin the files show."""
-    periods = facts_of(incident, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.ABSENT)
+    periods = facts_of(data, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.ABSENT)
     return [
         fact
         for fact in periods
@@ -24,59 +24,59 @@ def planned_periods(incident: Incident) -> list[Fact]:
     ]
 
 
-def request_before(incident: Incident, outage: ServiceOutage, since_us: int = 0) -> Fact | None:
+def request_before(data: ClusterData, outage: ServiceOutage, since_us: int = 0) -> Fact | None:
     """Return the last request shortly before an outage, and after `since_us`, that can have stopped its service."""
-    if shutdown := _shutdowns_by_outage(incident).get(outage.facts[0].id):
+    if shutdown := _shutdowns_by_outage(data).get(outage.facts[0].id):
         return shutdown
     first_us = max(since_us, onset_us(outage.begin) - SETTLED)
-    family = family_of(incident, outage.service)
-    for _, request in reversed(_requests(incident).overlapping(first_us, order_of(outage.facts[0]) + ROUNDING)):
-        if request.resource is None or family_of(incident, request.resource) == family:
+    family = family_of(data, outage.service)
+    for _, request in reversed(_requests(data).overlapping(first_us, order_of(outage.facts[0]) + ROUNDING)):
+        if request.resource is None or family_of(data, request.resource) == family:
             return request
     return None
 
 
-def return_before(incident: Incident, outage: ServiceOutage) -> Fact | None:
+def return_before(data: ClusterData, outage: ServiceOutage) -> Fact | None:
     """Return the absence or ban that ended just before an outage, so that the service moved back."""
     span = onset_us(outage.begin) - SETTLED, order_of(outage.facts[0]) + CLOCK_SKEW
-    family = family_of(incident, outage.service)
-    ended = _ended_obstacles(incident).overlapping(*span)
-    return next((fact for fact in ended if not fact.resource or family_of(incident, fact.resource) == family), None)
+    family = family_of(data, outage.service)
+    ended = _ended_obstacles(data).overlapping(*span)
+    return next((fact for fact in ended if not fact.resource or family_of(data, fact.resource) == family), None)
 
 
-def is_meant_to_stop(incident: Incident, outage: ServiceOutage, request: Fact | None, time_us: int) -> bool:
+def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | None, time_us: int) -> bool:
     """Say whether a service was down by a schedule, with a resource that was disabled, or with the whole cluster."""
     if request and request.how == RULE:
         return True
-    moment, family = (time_us, time_us), family_of(incident, outage.service)
-    held = facts_during(incident, moment, FactKind.HELD)
-    if any(fact.resource and family_of(incident, fact.resource) == family for fact in held):
+    moment, family = (time_us, time_us), family_of(data, outage.service)
+    held = facts_during(data, moment, FactKind.HELD)
+    if any(fact.resource and family_of(data, fact.resource) == family for fact in held):
         return True
-    if any(fact.node is None for fact in facts_during(incident, moment, FactKind.MAINTENANCE)):
+    if any(fact.node is None for fact in facts_during(data, moment, FactKind.MAINTENANCE)):
         return True
-    absent = {fact.node for fact in facts_during(incident, outage.facts[0].span, FactKind.ABSENT)}
-    return absent.issuperset(known_nodes(incident))
+    absent = {fact.node for fact in facts_during(data, outage.facts[0].span, FactKind.ABSENT)}
+    return absent.issuperset(known_nodes(data))
 
 
-@per_incident
-def _ended_obstacles(incident: Incident) -> TimeIndex[Fact]:
-    ended = (fact for fact in facts_of(incident, FactKind.ABSENT, FactKind.BANNED, FactKind.PING_LOST) if fact.end)
+@per_cluster
+def _ended_obstacles(data: ClusterData) -> TimeIndex[Fact]:
+    ended = (fact for fact in facts_of(data, FactKind.ABSENT, FactKind.BANNED, FactKind.PING_LOST) if fact.end)
     return TimeIndex(ended, lambda fact: (fact.span[1], fact.span[1]))
 
 
-@per_incident
-def _shutdowns_by_outage(incident: Incident) -> dict[str, Fact]:
+@per_cluster
+def _shutdowns_by_outage(data: ClusterData) -> dict[str, Fact]:
     """Return the shutdown for each outage that one caused: a node stops its resources before it leaves."""
-    shutdowns = (fact for fact in planned_periods(incident) if fact.kind is FactKind.ABSENT)
-    return {effect.id: shutdown for shutdown in shutdowns for effect in with_effects(incident, [shutdown])}
+    shutdowns = (fact for fact in planned_periods(data) if fact.kind is FactKind.ABSENT)
+    return {effect.id: shutdown for shutdown in shutdowns for effect in with_effects(data, [shutdown])}
 
 
-@per_incident
-def _requests(incident: Incident) -> TimeIndex[tuple[int, Fact]]:
+@per_cluster
+def _requests(data: ClusterData) -> TimeIndex[tuple[int, Fact]]:
     """Return the requests with their times.  A period stands for the changes that began and ended it."""
-    changes = [fact for fact in facts_of(incident, FactKind.CHANGED) if fact.how in (*CONFIGURATION_KINDS, RULE)]
-    timed = [(order_of(fact), fact) for fact in (*facts_of(incident, FactKind.CLEANED_UP), *changes)]
-    for period in planned_periods(incident):
+    changes = [fact for fact in facts_of(data, FactKind.CHANGED) if fact.how in (*CONFIGURATION_KINDS, RULE)]
+    timed = [(order_of(fact), fact) for fact in (*facts_of(data, FactKind.CLEANED_UP), *changes)]
+    for period in planned_periods(data):
         timed.append((order_of(period), period))
         if period.end:
             timed.append((period.span[1], period))

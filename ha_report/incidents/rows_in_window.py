@@ -1,6 +1,6 @@
 """Chooses the facts, runs and downtimes that --from and --to leave visible.  None is cut at the window's edge."""
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.facts.corrected_runs import corrected_downtimes, corrected_run_intervals
 from ha_report.history.downtime import Downtime, downtime
@@ -9,16 +9,16 @@ from ha_report.incidents.all_incidents import disruptions_of
 from ha_report.wording.statements import WordedFact, all_facts
 
 
-def facts_in_window(incident: Incident) -> tuple[WordedFact, ...]:
+def facts_in_window(data: ClusterData) -> tuple[WordedFact, ...]:
     """Return the facts that touch the window or an incident in it, and those that they follow from."""
-    worded = all_facts(incident)
-    if incident.whole is None:
+    worded = all_facts(data)
+    if data.whole is None:
         return worded
-    incidents = TimeIndex(disruptions_of(incident), lambda disruption: disruption.span)
+    incidents = TimeIndex(disruptions_of(data), lambda disruption: disruption.span)
     causes = {fact.id: fact.follows for fact, _ in worded}
     shown: set[str] = set()
     for fact, _ in worded:
-        if fact.time_us is None or incident.asked.meets(*fact.span) or incidents.touches(*fact.span):
+        if fact.time_us is None or data.asked.meets(*fact.span) or incidents.touches(*fact.span):
             fact_id: str | None = fact.id
             while fact_id and fact_id not in shown:
                 shown.add(fact_id)
@@ -26,13 +26,13 @@ def facts_in_window(incident: Incident) -> tuple[WordedFact, ...]:
     return tuple(each for each in worded if each.fact.id in shown)
 
 
-def runs_in_window(incident: Incident) -> list[RunInterval]:
+def runs_in_window(data: ClusterData) -> list[RunInterval]:
     """Return where resources ran at some time in the window."""
-    runs = corrected_run_intervals(incident)
-    return [run for run in runs if incident.asked.meets(run.begin_us, run.end_us or END_OF_TIME)]
+    runs = corrected_run_intervals(data)
+    return [run for run in runs if data.asked.meets(run.begin_us, run.end_us or END_OF_TIME)]
 
 
-def downtimes_in_window(incident: Incident) -> list[Downtime]:
+def downtimes_in_window(data: ClusterData) -> list[Downtime]:
     """Return the downtimes of resources that touch the window."""
-    gaps = corrected_downtimes(incident, downtime(incident))
-    return [gap for gap in gaps if incident.asked.meets(gap.begin_us, gap.end_us or END_OF_TIME)]
+    gaps = corrected_downtimes(data, downtime(data))
+    return [gap for gap in gaps if data.asked.meets(gap.begin_us, gap.end_us or END_OF_TIME)]

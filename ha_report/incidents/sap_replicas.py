@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.incidents.model import Disruption
@@ -23,28 +23,28 @@ from ha_report.wording.statements import Statement, statement_of
 _MAX_STATEMENTS = 3
 
 
-def replica_statements(incident: Incident, disruption: Disruption) -> tuple[Statement, ...]:
+def replica_statements(data: ClusterData, disruption: Disruption) -> tuple[Statement, ...]:
     """Return the state of the replicas at each time at which a primary or an ASCS was lost."""
-    databases = {database.resource: database for database in hana_databases(incident)}
+    databases = {database.resource: database for database in hana_databases(data)}
     statements: list[Statement] = []
     for fact in disruption.facts:
         if fact.kind is FactKind.NOT_PROMOTED and fact.resource in databases and fact.node:
-            statements += _takeover_statements(incident, databases[fact.resource], fact)
-        elif fact.kind in (FactKind.MOVED, FactKind.RESTARTED) and fact.resource in enqueue_replicas(incident):
-            statements += _lock_statements(incident, fact)
+            statements += _takeover_statements(data, databases[fact.resource], fact)
+        elif fact.kind in (FactKind.MOVED, FactKind.RESTARTED) and fact.resource in enqueue_replicas(data):
+            statements += _lock_statements(data, fact)
     return tuple({statement.text: statement for statement in statements}.values())[:_MAX_STATEMENTS]
 
 
-def _takeover_statements(incident: Incident, database: HanaDatabase, outage: Fact) -> Iterator[Statement]:
+def _takeover_statements(data: ClusterData, database: HanaDatabase, outage: Fact) -> Iterator[Statement]:
     lost_us = order_of(outage)
-    promotions = facts_during(incident, outage.span, FactKind.PROMOTED)
+    promotions = facts_during(data, outage.span, FactKind.PROMOTED)
     later = (fact.node for fact in promotions if fact.resource == outage.resource and order_of(fact) > lost_us)
     successor = next(later, None)
-    preference = (parameters_at(incident, str(outage.resource), lost_us) or {}).get("PREFER_SITE_TAKEOVER")
-    for site in sites_at(incident, database, lost_us):
+    preference = (parameters_at(data, str(outage.resource), lost_us) or {}).get("PREFER_SITE_TAKEOVER")
+    for site in sites_at(data, database, lost_us):
         if site.node == outage.node:
             continue
-        words = {"node": site.node, "former": outage.node, "state": sync_label(incident, site), "value": preference}
+        words = {"node": site.node, "former": outage.node, "state": sync_label(data, site), "value": preference}
         if site.role == PRIMARY and site.runs is False and successor != site.node:
             text = Phrase("HANA on {node} could not take over, because it was not registered as a secondary", **words)
         elif site.is_out_of_sync and successor == site.node:
@@ -68,13 +68,13 @@ def _takeover_statements(incident: Incident, database: HanaDatabase, outage: Fac
         else:
             continue
         yield Statement(text, (outage.id,), site.sources[:1])
-        if site.is_out_of_sync and outage.end and (change := network_change_before(incident, site)):
+        if site.is_out_of_sync and outage.end and (change := network_change_before(data, site)):
             yield change._replace(facts=(outage.id,))
 
 
-def _lock_statements(incident: Incident, transfer: Fact) -> Iterator[Statement]:
-    replica = enqueue_replicas(incident)[str(transfer.resource)]
-    state = replica_during(incident, replica, transfer)
+def _lock_statements(data: ClusterData, transfer: Fact) -> Iterator[Statement]:
+    replica = enqueue_replicas(data)[str(transfer.resource)]
+    state = replica_during(data, replica, transfer)
     if state is None:
         return
     words = {"replica": replica, "node": state.node, "resource": transfer.resource}

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.facts.all_facts import fact_with_id, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
@@ -17,39 +17,39 @@ from ha_report.incidents.trouble_pieces import onset_us
 from ha_report.placement.intended_stops import stopped_as_configured
 
 
-@per_incident
-def service_outages(incident: Incident) -> list[ServiceOutage]:
+@per_cluster
+def service_outages(data: ClusterData) -> list[ServiceOutage]:
     """Return the outages of all services in order of time.  A part that is disabled hides no outage of the others."""
     by_service: dict[tuple[str, bool], list[Fact]] = {}
-    for fact in facts_of(incident, *OUTAGES):
-        service = fact.resource and service_of(incident, fact.resource)
-        if service and _interrupts_service(incident, fact):
+    for fact in facts_of(data, *OUTAGES):
+        service = fact.resource and service_of(data, fact.resource)
+        if service and _interrupts_service(data, fact):
             by_service.setdefault((service.name, fact.how in INTENDED_DOWNTIME), []).append(fact)
     outages = (
-        _service_outage(incident, name, interruption)
+        _service_outage(data, name, interruption)
         for (name, _), facts in by_service.items()
         for interruption in _joined(interruptions(facts))
     )
     return sorted(outages, key=lambda outage: order_of(outage.facts[0]))
 
 
-def with_planned_stop(incident: Incident, outage: ServiceOutage) -> ServiceOutage:
+def with_planned_stop(data: ClusterData, outage: ServiceOutage) -> ServiceOutage:
     """Return an outage as clients saw it: if the service did not come back from a planned stop, from that stop on."""
-    stop = planned_stop_before(incident, outage.facts[0])
-    planned = _outages_by_fact(incident).get(stop.id) if stop else None
+    stop = planned_stop_before(data, outage.facts[0])
+    planned = _outages_by_fact(data).get(stop.id) if stop else None
     if stop is None or planned is None:
         return outage
     end_us = max(fact.span[1] for fact in outage.facts)
     # The parts that were enabled with it; one that stays disabled may have been so for months.
     stops = [fact for fact in planned.facts if stop.span[1] <= fact.span[1] <= end_us and fact.end]
     whole = interruptions(stops)[0].combined._replace(end=outage.end)
-    extended = _service_outage(incident, outage.service, Interruption([*stops, *outage.facts], whole))
+    extended = _service_outage(data, outage.service, Interruption([*stops, *outage.facts], whole))
     return extended._replace(includes_planned_stop=True)
 
 
-@per_incident
-def _outages_by_fact(incident: Incident) -> dict[str, ServiceOutage]:
-    return {fact.id: outage for outage in service_outages(incident) for fact in outage.facts}
+@per_cluster
+def _outages_by_fact(data: ClusterData) -> dict[str, ServiceOutage]:
+    return {fact.id: outage for outage in service_outages(data) for fact in outage.facts}
 
 
 def _joined(parts: Sequence[Interruption]) -> list[Interruption]:
@@ -65,54 +65,54 @@ def _joined(parts: Sequence[Interruption]) -> list[Interruption]:
     return joined
 
 
-def _interrupts_service(incident: Incident, outage: Fact) -> bool:
+def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
     """Say whether an outage counts: a mere gap in the logs does not, nor does the time before the first start."""
     if outage.kind is FactKind.UNSEEN:
         return outage.follows is not None
     if outage.lasts and outage.how not in INTENDED_DOWNTIME:
-        return outage.resource not in stopped_as_configured(incident)
+        return outage.resource not in stopped_as_configured(data)
     return outage.node is not None or outage.follows is not None or outage.how == PeriodCause.DEPENDENCY.value
 
 
-def _service_outage(incident: Incident, service: str, interruption: Interruption) -> ServiceOutage:
+def _service_outage(data: ClusterData, service: str, interruption: Interruption) -> ServiceOutage:
     facts, whole = interruption
-    counted = [_since_failed_check(incident, fact) for fact in facts]
+    counted = [_since_failed_check(data, fact) for fact in facts]
     begin = within(
         whole.begin.earliest_us, first_of(whole.begin.latest_us, *(fact.begin.latest_us for fact in counted))
     )
-    least_us = _certain_downtime_us(incident, counted)
+    least_us = _certain_downtime_us(data, counted)
     elapsed = length = Bounds(least_us, whole.length.latest_us)
     if whole.lasts and begin.earliest_us == onset_us(begin):
-        elapsed = Bounds(least_us, whole._replace(end=at(incident.window_us[1])).length.latest_us)
+        elapsed = Bounds(least_us, whole._replace(end=at(data.window_us[1])).length.latest_us)
     return ServiceOutage(
         service=service, facts=tuple(facts), begin=begin, end=whole.end, length=length, elapsed=elapsed
     )
 
 
-def _since_failed_check(incident: Incident, outage: Fact) -> Fact:
+def _since_failed_check(data: ClusterData, outage: Fact) -> Fact:
     """Count an outage from the failed monitor that it followed: the stop that proves it may take minutes."""
     if outage.follows is None or outage.begin.latest_us is None:
         return outage
-    cause = fact_with_id(incident, outage.follows)
+    cause = fact_with_id(data, outage.follows)
     if cause.detail == "monitor" and outage.span[0] <= cause.span[1] < outage.begin.latest_us:
         return outage._replace(begin=Bounds(outage.begin.earliest_us, cause.span[1]))
     return outage
 
 
-def _certain_downtime_us(incident: Incident, facts: Sequence[Fact]) -> int | None:
+def _certain_downtime_us(data: ClusterData, facts: Sequence[Fact]) -> int | None:
     """Return for how long the files show a part to be down."""
     spans = (part.combined for part in interruptions(fact for fact in facts if fact.kind is not FactKind.UNSEEN))
-    end_of_files = Bounds(incident.window_us[1], None)
+    end_of_files = Bounds(data.window_us[1], None)
     return total_length(span._replace(end=span.end or end_of_files).length for span in spans).earliest_us
 
 
-def services_without_downtime(incident: Incident, disruption: Disruption) -> list[str]:
+def services_without_downtime(data: ClusterData, disruption: Disruption) -> list[str]:
     """Return the services whose only instance failed its monitor, although the files show no outage."""
     names = []
     for fact in disruption.troubles:
-        if fact.detail != "monitor" or fact.resource is None or fact.resource in multi_node_resources(incident):
+        if fact.detail != "monitor" or fact.resource is None or fact.resource in multi_node_resources(data):
             continue
-        if service := service_of(incident, fact.resource):
+        if service := service_of(data, fact.resource):
             names.append(service.name)
     measured = {outage.service for outage in disruption.outages}
     return [name for name in dict.fromkeys(names) if name not in measured]

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from ha_report.cluster.cluster_data import Incident, per_window
+from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.incidents.all_incidents import disruptions_of, is_in_window
@@ -12,42 +12,42 @@ from ha_report.results.finding import Finding, Topic
 from ha_report.times import microseconds
 
 
-def disruptions_about(incident: Incident, finding: Finding) -> list[Disruption]:
+def disruptions_about(data: ClusterData, finding: Finding) -> list[Disruption]:
     """Return the incidents that a finding is about, in order of time; several if it covers repeats."""
     claim = finding.claim
     if claim.is_about_future or claim.topic is Topic.MISSING_DATA:
         return []
-    positions = {position for fact_id in claim.facts for position in _positions_by_fact(incident).get(fact_id, ())}
+    positions = {position for fact_id in claim.facts for position in _positions_by_fact(data).get(fact_id, ())}
     if not positions:
-        lasting = _positions_by_lasting_outage(incident)
+        lasting = _positions_by_lasting_outage(data)
         positions = {lasting[name] for name in claim.outages if name in lasting}
     if positions:
-        return [disruptions_of(incident)[position] for position in sorted(positions)]
-    return _concurrent(incident, finding)
+        return [disruptions_of(data)[position] for position in sorted(positions)]
+    return _concurrent(data, finding)
 
 
-def is_asked_for(whole: Incident, finding: Finding) -> bool:
+def is_asked_for(whole: ClusterData, finding: Finding) -> bool:
     """Say whether the asked window holds a finding, or touches its incident."""
     if disruptions := disruptions_about(whole, finding):
         return any(is_in_window(whole, disruption) for disruption in disruptions)
     return finding.time is None or whole.asked.holds(microseconds(finding.time))
 
 
-def findings_by_number(incident: Incident, findings: Sequence[Finding]) -> dict[int | None, list[Finding]]:
+def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[int | None, list[Finding]]:
     """Return the findings of each incident in their order; under None, those that are about no incident."""
     by_number: dict[int | None, list[Finding]] = {}
     for finding in findings:
-        numbers = [disruption.number for disruption in disruptions_about(incident, finding)]
-        own = {each.number: repeat for repeat in finding.claim.repeats for each in disruptions_about(incident, repeat)}
+        numbers = [disruption.number for disruption in disruptions_about(data, finding)]
+        own = {each.number: repeat for repeat in finding.claim.repeats for each in disruptions_about(data, repeat)}
         for number in numbers[:-1]:
             by_number.setdefault(number, []).append(own.get(number, finding))
         by_number.setdefault(numbers[-1] if numbers else None, []).append(finding)
     return by_number
 
 
-def findings_in(incident: Incident, findings: Sequence[Finding], disruption: Disruption) -> list[Finding]:
+def findings_in(data: ClusterData, findings: Sequence[Finding], disruption: Disruption) -> list[Finding]:
     """Return the findings of one incident, followed by the risks and the gaps in the data."""
-    chosen = findings_by_number(incident, findings).get(disruption.number, [])
+    chosen = findings_by_number(data, findings).get(disruption.number, [])
     chosen += [each for each in findings if each.claim.is_about_future or each.claim.topic is Topic.MISSING_DATA]
     positions = {id(finding): position for position, finding in enumerate(chosen)}
     for position, finding in enumerate(chosen):
@@ -57,46 +57,46 @@ def findings_in(incident: Incident, findings: Sequence[Finding], disruption: Dis
     return chosen
 
 
-def _concurrent(incident: Incident, finding: Finding) -> list[Disruption]:
+def _concurrent(data: ClusterData, finding: Finding) -> list[Disruption]:
     """Return the last incident at the time of a finding that names no fact; without a time, the last that is not over."""
     if finding.time:
         time_us = microseconds(finding.time)
-        candidates = _by_time(incident).overlapping(time_us - SETTLED, time_us + SETTLED)
+        candidates = _by_time(data).overlapping(time_us - SETTLED, time_us + SETTLED)
     else:
-        candidates = [disruption for disruption in disruptions_of(incident) if disruption.end_us is None]
+        candidates = [disruption for disruption in disruptions_of(data) if disruption.end_us is None]
     if finding.resource:
-        family = family_of(incident, finding.resource)
-        candidates = [each for each in candidates if family in _families_by_number(incident)[each.number]]
+        family = family_of(data, finding.resource)
+        candidates = [each for each in candidates if family in _families_by_number(data)[each.number]]
     return candidates[-1:]
 
 
 @per_window
-def _families_by_number(incident: Incident) -> dict[int | None, set[str]]:
+def _families_by_number(data: ClusterData) -> dict[int | None, set[str]]:
     return {
-        disruption.number: {family_of(incident, fact.resource) for fact in disruption.facts if fact.resource}
-        for disruption in disruptions_of(incident)
+        disruption.number: {family_of(data, fact.resource) for fact in disruption.facts if fact.resource}
+        for disruption in disruptions_of(data)
     }
 
 
 @per_window
-def _by_time(incident: Incident) -> TimeIndex[Disruption]:
-    return TimeIndex(disruptions_of(incident), lambda disruption: disruption.span)
+def _by_time(data: ClusterData) -> TimeIndex[Disruption]:
+    return TimeIndex(disruptions_of(data), lambda disruption: disruption.span)
 
 
 @per_window
-def _positions_by_fact(incident: Incident) -> dict[str, list[int]]:
+def _positions_by_fact(data: ClusterData) -> dict[str, list[int]]:
     positions: dict[str, list[int]] = {}
-    for position, disruption in enumerate(disruptions_of(incident)):
+    for position, disruption in enumerate(disruptions_of(data)):
         for fact in disruption.facts:
             positions.setdefault(fact.id, []).append(position)
     return positions
 
 
 @per_window
-def _positions_by_lasting_outage(incident: Incident) -> dict[str | None, int]:
+def _positions_by_lasting_outage(data: ClusterData) -> dict[str | None, int]:
     return {
         fact.resource: position
-        for position, disruption in enumerate(disruptions_of(incident))
+        for position, disruption in enumerate(disruptions_of(data))
         for outage in disruption.outages
         for fact in outage.facts
         if fact.lasts

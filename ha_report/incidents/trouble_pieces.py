@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP, ROUNDING, SETTLED, WIDEST_RANGE
@@ -37,21 +37,21 @@ class TroublePiece(NamedTuple):
     lasts: bool = False
 
 
-def trouble_pieces(incident: Incident) -> list[TroublePiece]:
+def trouble_pieces(data: ClusterData) -> list[TroublePiece]:
     """Return a piece for each failure, and for each trouble of nodes."""
-    pieces = [_resource_piece(incident, fact) for fact in facts_of(incident, FactKind.FAILED)]
+    pieces = [_resource_piece(data, fact) for fact in facts_of(data, FactKind.FAILED)]
     failures = TimeIndex(pieces, lambda piece: (piece.begin_us, piece.end_us))
-    pieces += [_resource_piece(incident, fact) for fact in facts_of(incident, FactKind.RAN_TWICE)]
-    node_troubles = filter(_is_trouble, facts_of(incident, *_NODE_TROUBLES))
-    return pieces + [_node_piece(incident, fact, failures) for fact in node_troubles]
+    pieces += [_resource_piece(data, fact) for fact in facts_of(data, FactKind.RAN_TWICE)]
+    node_troubles = filter(_is_trouble, facts_of(data, *_NODE_TROUBLES))
+    return pieces + [_node_piece(data, fact, failures) for fact in node_troubles]
 
 
-def outage_piece(incident: Incident, outage: ServiceOutage) -> TroublePiece:
+def outage_piece(data: ClusterData, outage: ServiceOutage) -> TroublePiece:
     """Return the piece for an outage."""
     return TroublePiece(
         begin_us=onset_us(outage.begin),
         end_us=(outage.end and outage.end.time_us) or END_OF_TIME,
-        subjects=frozenset({family_of(incident, outage.service)}),
+        subjects=frozenset({family_of(data, outage.service)}),
         shared=outage.facts,
         outage=outage,
         lasts=outage.end is None,
@@ -65,23 +65,23 @@ def onset_us(begin: Bounds) -> int:
     return begin.time_us or END_OF_TIME
 
 
-def _resource_piece(incident: Incident, fact: Fact) -> TroublePiece:
+def _resource_piece(data: ClusterData, fact: Fact) -> TroublePiece:
     name, span = str(fact.resource), (order_of(fact), fact.span[1])
-    shared = _outages_of(incident, name).overlapping(*span)
+    shared = _outages_of(data, name).overlapping(*span)
     if fact.kind is FactKind.RAN_TWICE:
         shared.append(fact)
     return TroublePiece(
         *span,
-        subjects=frozenset({family_of(incident, name) if is_user_service(incident, name) else MEMBERSHIP}),
+        subjects=frozenset({family_of(data, name) if is_user_service(data, name) else MEMBERSHIP}),
         shared=shared,
         trouble=fact,
         lasts=fact.lasts,
     )
 
 
-@per_incident
-def _outages_of(incident: Incident, resource: str) -> TimeIndex[Fact]:
-    outages = facts_of_resource(incident, resource, *OUTAGES)
+@per_cluster
+def _outages_of(data: ClusterData, resource: str) -> TimeIndex[Fact]:
+    outages = facts_of_resource(data, resource, *OUTAGES)
     counted = (fact for fact in outages if fact.follows or fact.kind is not FactKind.UNSEEN)
     return TimeIndex(counted, lambda fact: fact.span)
 
@@ -97,14 +97,14 @@ def _is_trouble(fact: Fact) -> bool:
     return fact.how != Onset.REQUEST.value
 
 
-def _node_piece(incident: Incident, fact: Fact, failures: TimeIndex[TroublePiece]) -> TroublePiece:
+def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]) -> TroublePiece:
     """Return the piece for a trouble of nodes.  It shares the subjects of what failed on them at that time."""
     begin_us = onset_us(fact.begin)
     end_us = fact.span[1] if fact.kind in _UNSETTLING else order_of(fact)
     around = begin_us - SETTLED, order_of(fact) + SETTLED
-    shared = [*with_effects(incident, [fact]), *facts_during(incident, around, FactKind.STALLED)]
+    shared = [*with_effects(data, [fact]), *facts_during(data, around, FactKind.STALLED)]
     if fact.kind in (FactKind.PING_LOST, FactKind.DAEMON_DIED):
-        stopped = facts_during(incident, (begin_us, end_us + ATTRIBUTE_TO_STOP), *OUTAGES)
+        stopped = facts_during(data, (begin_us, end_us + ATTRIBUTE_TO_STOP), *OUTAGES)
         shared += [outage for outage in stopped if outage.node == fact.node and order_of(outage) >= begin_us]
     subjects: set[str | None] = {MEMBERSHIP}
     for piece in failures.overlapping(*around):

@@ -37,7 +37,7 @@ from ha_report.masking.text_fields import TextKind, Texts, TextWalker, encoded
 
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
-    from ha_report.cluster.cluster_data import Incident
+    from ha_report.cluster.cluster_data import ClusterData
     from ha_report.cluster.model.core import Evidence
 
 T = TypeVar("T")
@@ -49,7 +49,7 @@ class Mask:
 
     def __init__(
         self,
-        *incidents: Incident,
+        *clusters: ClusterData,
         secrets: bool = True,
         pseudonyms: Pseudonyms | None = None,
         redactor: Redactor | None = None,
@@ -61,28 +61,28 @@ class Mask:
         """
         self._redactor = (redactor or Redactor(uses_run_id=False)) if secrets else None
         self._pseudonyms = pseudonyms
-        self._incidents = incidents
-        names = short_names([source for incident in incidents for source in incident.sources])
-        files = {entry.path for incident in incidents for entry in incident.inputs}
+        self._clusters = clusters
+        names = short_names([source for data in clusters for source in data.sources])
+        files = {entry.path for data in clusters for entry in data.inputs}
         self._shorten_source = shortener(names)
         self._shorten_file = shortener({path: name for path, name in names.items() if path in files})
-        for incident in incidents:
-            settings = dict.fromkeys((encoded(name), encoded(value)) for name, value in _settings_in(incident))
+        for data in clusters:
+            settings = dict.fromkeys((encoded(name), encoded(value)) for name, value in _settings_in(data))
             if self._redactor:
-                _learn_secrets(self._redactor, incident, settings)
+                _learn_secrets(self._redactor, data, settings)
             if pseudonyms:
-                learn_names(pseudonyms, incident, settings)
+                learn_names(pseudonyms, data, settings)
 
-    def __call__(self, data: T) -> T:
-        """Return `data` masked, at any depth; a secret found in one text is masked in all of them."""
+    def __call__(self, rows: T) -> T:
+        """Return `rows` masked, at any depth; a secret found in one text is masked in all of them."""
         walker = TextWalker()
-        walker.collect(data)
+        walker.collect(rows)
         old = {text_kind: [*map(encoded, texts)] for text_kind, texts in walker.texts.items()}
         new = self._shorten_paths(walker, old)
         values = {}
         if self._redactor:
-            for incident in self._incidents:
-                learn_quoted_processes(self._redactor, incident, walker.lines)
+            for data in self._clusters:
+                learn_quoted_processes(self._redactor, data, walker.lines)
             new = _without_secrets(self._redactor, new, walker.lines)
             values = {pair: MASK.decode() for pair in walker.named if _is_secret_pair(*pair)}
         if self._pseudonyms:
@@ -91,8 +91,8 @@ class Mask:
             text_kind: _replacements(walker.texts[text_kind], old[text_kind], new[text_kind]) for text_kind in old
         }
         if values or any(changed.values()):
-            return walker.replaced(data, changed, values)
-        return data
+            return walker.replaced(rows, changed, values)
+        return rows
 
     def lines(self, texts: Sequence[str]) -> list[str]:
         """Return whole lines of logs masked; those of one file must be together and in order.
@@ -173,35 +173,35 @@ def _consecutive_lines(lines: Iterable[Evidence]) -> Iterator[bytes]:
             yield encoded("\n".join(texts))
 
 
-def _learn_secrets(redactor: Redactor, incident: Incident, settings: Collection[tuple[bytes, bytes]]) -> None:
+def _learn_secrets(redactor: Redactor, data: ClusterData, settings: Collection[tuple[bytes, bytes]]) -> None:
     for name, value in settings:
         learn_setting(redactor, name, value)
     mask_detected(redactor, [value for _, value in settings], whole_lines=False)
     # Include messages that no output shows: a title may repeat a secret without its label.
-    messages = [event.text for event in incident.event_rows]
-    messages += [failed.exit_reason for failed in incident.failed_operations if failed.exit_reason]
+    messages = [event.text for event in data.event_rows]
+    messages += [failed.exit_reason for failed in data.failed_operations if failed.exit_reason]
     mask_detected(redactor, [*map(encoded, dict.fromkeys(messages))], whole_lines=False)
-    redactor.known.common.update(encoded(name).lower() for name in _names_in(incident))
-    learn_configurations(redactor, incident)
-    learn_files(redactor, incident.secret_sources)
+    redactor.known.common.update(encoded(name).lower() for name in _names_in(data))
+    learn_configurations(redactor, data)
+    learn_files(redactor, data.secret_sources)
 
 
-def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
+def _settings_in(data: ClusterData) -> Iterator[tuple[str, str]]:
     """Yield name and value of each parameter, default, attribute and property, also of earlier configurations and of diffs."""
     tables: list[Mapping[str, str]] = []
-    for snapshot in incident.snapshots:
+    for snapshot in data.snapshots:
         tables += snapshot.attributes.values()
-    for configuration in configurations(incident):
+    for configuration in configurations(data):
         tables += [configuration.properties, configuration.rsc_defaults, configuration.op_defaults]
         tables += configuration.nodes.values()
         for resource in configuration.resources:
             tables += [resource.parameters, resource.meta, *(operation.more for operation in resource.operations)]
             tables += [{name: value} for name, values in resource.by_rule.items() for value in values]
-    for file in incident.facts:
+    for file in data.facts:
         if isinstance(file.facts, SystemFacts):
             for agent in file.facts.agents:
                 tables.append({row.name: row.default for row in agent.parameters or () if row.default})
-    for change in changes_of(incident):
+    for change in changes_of(data):
         name = (change.name or "").rpartition(" ")[2] if change.kind == SETTING else "statement"
         tables += [
             {name: value} for value in (change.before, change.after) if value and change.kind in CONFIGURATION_KINDS
@@ -209,13 +209,13 @@ def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
     return (setting for table in tables for setting in table.items())
 
 
-def _names_in(incident: Incident) -> Iterator[str]:
+def _names_in(data: ClusterData) -> Iterator[str]:
     """Yield the cluster, node, resource and agent names; a password equal to one is masked only where it is labelled."""
-    if incident.cluster.name:
-        yield incident.cluster.name
-    yield from known_nodes(incident)
-    agents = {resource.id: resource.agent for resource in incident.resources}
-    for configuration in configurations(incident):
+    if data.cluster.name:
+        yield data.cluster.name
+    yield from known_nodes(data)
+    agents = {resource.id: resource.agent for resource in data.resources}
+    for configuration in configurations(data):
         agents |= {resource.id: resource.agent for resource in configuration.resources}
     for resource, agent in agents.items():
         yield from resource.split(":")

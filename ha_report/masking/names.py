@@ -14,7 +14,7 @@ from ha_report.masking.text_fields import TextKind, Texts, encoded
 
 if TYPE_CHECKING:
     from collectors.redaction.pseudonyms import Pseudonyms
-    from ha_report.cluster.cluster_data import Incident
+    from ha_report.cluster.cluster_data import ClusterData
 
 FIRST_LINES = 200  # of each file: hosts, resolv.conf and the nodes of a configuration
 ARCHIVE = lazy_compile(
@@ -22,19 +22,19 @@ ARCHIVE = lazy_compile(
 )  # the name of a nested archive may have been mistaken for a node name
 
 
-def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[tuple[bytes, bytes]]) -> None:
+def learn_names(pseudonyms: Pseudonyms, data: ClusterData, settings: Iterable[tuple[bytes, bytes]]) -> None:
     """Collect the node names, and the names in `settings`, in parsed facts and at the start of each file."""
-    for name in sorted(set(filter(None, _hosts(incident)))):
+    for name in sorted(set(filter(None, _hosts(data)))):
         pseudonyms.learn_host(encoded(name))
-    pseudonyms.resources.update(encoded(resource.id) for resource in incident.resources)
+    pseudonyms.resources.update(encoded(resource.id) for resource in data.resources)
     for parameter, value in settings:
         pseudonyms.learn_setting(parameter, value)
-    for entry in incident.inputs:
-        lines = incident.quotes.line_range(entry.path, 1, FIRST_LINES + 1)
+    for entry in data.inputs:
+        lines = data.quotes.line_range(entry.path, 1, FIRST_LINES + 1)
         text = encoded("\n".join(line.text for line in lines))
         pseudonyms.learn(entry.path, text)
         pseudonyms.learn_anywhere(text)
-    for file in incident.facts:
+    for file in data.facts:
         if isinstance(file.facts, NetworkFacts):
             networks = [f"{address.address}/{address.prefix}" for address in file.facts.addresses]
             pseudonyms.addresses.learn(encoded(" ".join(networks)))
@@ -55,16 +55,16 @@ def _accounts(facts: SystemFacts) -> Iterator[str | None]:
         yield from (account.name, *account.groups)
 
 
-def _hosts(incident: Incident) -> Iterator[str | None]:
-    yield from (incident.cluster.dc, *known_nodes(incident), *incident.other_hosts)
-    yield from (entry.node for entry in incident.inputs if entry.node and not ARCHIVE.search(entry.node))
-    for event in incident.event_rows:
+def _hosts(data: ClusterData) -> Iterator[str | None]:
+    yield from (data.cluster.dc, *known_nodes(data), *data.other_hosts)
+    yield from (entry.node for entry in data.inputs if entry.node and not ARCHIVE.search(entry.node))
+    for event in data.event_rows:
         yield from (event.writer, event.node)
-    yield from (failed.node for failed in incident.failed_operations)
-    for snapshot in incident.snapshots:
+    yield from (failed.node for failed in data.failed_operations)
+    for snapshot in data.snapshots:
         yield from (node.name for node in (*snapshot.nodes, *snapshot.leftovers))
         yield from (resource.node for resource in snapshot.resources)
-    for file in incident.facts:
+    for file in data.facts:
         if isinstance(file.facts, StackFacts):
             for member in (*file.facts.nodes, *file.facts.lost_nodes):
                 yield from (member.name, *member.addresses)

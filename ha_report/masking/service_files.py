@@ -15,22 +15,20 @@ from ha_report.wording.phrases import shortened
 
 if TYPE_CHECKING:
     from collectors.redaction.mask_file import Redactor
-    from ha_report.cluster.cluster_data import Incident
+    from ha_report.cluster.cluster_data import ClusterData
     from ha_report.cluster.model.core import Evidence
 
 MAX_CONTINUATION_LINES = 100  # lines of a setting of a unit
 MAX_PROCESSES = 20_000  # lines searched above a quoted process for the header of its list
 
 
-def learn_configurations(redactor: Redactor, incident: Incident) -> None:
+def learn_configurations(redactor: Redactor, data: ClusterData) -> None:
     """Remember the lines of services' files and of units that have values which are not known to be harmless."""
-    facts = [file.facts for file in incident.facts if isinstance(file.facts, SystemFacts)]
-    redactor.settings.nodes.update(node.partition(".")[0].lower() for node in known_nodes(incident))
+    facts = [file.facts for file in data.facts if isinstance(file.facts, SystemFacts)]
+    redactor.settings.nodes.update(node.partition(".")[0].lower() for node in known_nodes(data))
     redactor.settings.others.update(account.name.lower() for system in facts for account in system.accounts)
-    redactor.settings.others.update(row.id.lower() for config in configurations(incident) for row in config.resources)
-    texts = (
-        text for system in facts for file in system.config_files if file.lines for text in _texts_of(incident, file)
-    )
+    redactor.settings.others.update(row.id.lower() for config in configurations(data) for row in config.resources)
+    texts = (text for system in facts for file in system.config_files if file.lines for text in _texts_of(data, file))
     for text in dict.fromkeys(texts):
         redactor.learn("", SERVICE_CONFIG_TITLE + encoded(text))
     for text in {line.text for system in facts for file in system.config_files for line in file.lines}:
@@ -41,13 +39,13 @@ def learn_configurations(redactor: Redactor, incident: Incident) -> None:
         if name.startswith(("Exec", "Environment", "StandardInput", "SetCredential")):
             _learn_unit_setting(redactor, name, value)
     for row in (row for system in facts for row in system.unit_lines if row.name.startswith(("Exec", "Environment"))):
-        _learn_continued(redactor, incident, row)
+        _learn_continued(redactor, data, row)
 
 
-def _texts_of(incident: Incident, file: ConfigFile) -> Iterable[str]:
+def _texts_of(data: ClusterData, file: ConfigFile) -> Iterable[str]:
     """Return a configuration's original text and, if it differs by more than spacing, its parsed lines."""
     first, last = file.lines[0].source.line, file.lines[-1].source.line
-    lines = incident.quotes.line_range(file.source.file, min(first, file.source.line + 1), last)
+    lines = data.quotes.line_range(file.source.file, min(first, file.source.line + 1), last)
     original_lines = [line.text for line in lines]
     only_spacing_differs = {" ".join(text.split()) for text in original_lines} >= {line.text for line in file.lines}
     return ["\n".join(original_lines), *([] if only_spacing_differs else ["\n".join(line.text for line in file.lines)])]
@@ -63,19 +61,17 @@ def _learn_unit_setting(redactor: Redactor, name: str, value: str) -> None:
         redactor.settings.lines.learn_beginning(encoded(command), len(encoded(shortened(command))))
 
 
-def _learn_continued(redactor: Redactor, incident: Incident, row: UnitSetting) -> None:
+def _learn_continued(redactor: Redactor, data: ClusterData, row: UnitSetting) -> None:
     """Remember the lines of a setting that a backslash continues."""
-    lines = incident.quotes.line_range(row.source.file, row.source.line, row.source.line + MAX_CONTINUATION_LINES)
+    lines = data.quotes.line_range(row.source.file, row.source.line, row.source.line + MAX_CONTINUATION_LINES)
     if lines and lines[0].text.rstrip().endswith("\\"):
         redactor.find_and_remember(encoded("\n".join(line.text for line in lines)))
 
 
-def learn_quoted_processes(redactor: Redactor, incident: Incident, quoted: Iterable[Evidence]) -> None:
+def learn_quoted_processes(redactor: Redactor, data: ClusterData, quoted: Iterable[Evidence]) -> None:
     """Scan each process list from which a line is quoted, since a row cannot be recognised without its header."""
-    process_files = {
-        file.file for file in incident.facts if isinstance(file.facts, MachineFacts) and file.facts.processes
-    }
+    process_files = {file.file for file in data.facts if isinstance(file.facts, MachineFacts) and file.facts.processes}
     for path, last in {line.file: line.line for line in sorted(quoted) if line.file in process_files}.items():
-        lines = incident.quotes.line_range(path, max(1, last - MAX_PROCESSES), last)
+        lines = data.quotes.line_range(path, max(1, last - MAX_PROCESSES), last)
         text = encoded("\n".join(line.text for line in lines))
         redactor.settings.learn_lines(text, merge_secrets(text, redactor.find_and_remember(text)))

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from math import inf
 
-from ha_report.cluster.cluster_data import ALL_TIMES, Incident
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData
 from ha_report.cluster.model.core import InputFile, Source
 from ha_report.files.vendor_traces import is_vendor_trace
 from ha_report.logs.reader.input_logs import end_of_logs
@@ -22,21 +22,21 @@ from reports.html.embedded_logs import PageLogs
 MAX_BYTES = 2_000_000  # that lines and files add to a page by default; files get at most half
 
 
-def logs_around_incidents(incident: Incident, report: Report, mask: Mask) -> PageLogs:
+def logs_around_incidents(data: ClusterData, report: Report, mask: Mask) -> PageLogs:
     """Return the lines nearest to the incidents of a report, which is not masked yet, and the files that matter."""
-    reader, names = log_reader(incident), _names_in_report(incident, mask)
+    reader, names = log_reader(data), _names_in_report(data, mask)
     places = cited_places(report)
-    wanted = wanted_files(report, places, _other_files(incident, reader))
-    surroundings = read_around(reader, _focuses(incident, report), incident.asked)
-    usual = _usual_messages(incident, report)
+    wanted = wanted_files(report, places, _other_files(data, reader))
+    surroundings = read_around(reader, _focuses(data, report), data.asked)
+    usual = _usual_messages(data, report)
     add_first_signs(reader, surroundings, usual)
-    fitting = masked_files(incident, wanted, mask, names, most_bytes=MAX_BYTES, with_traces=False)
-    fitting += undated_logs(incident, reader, mask, names)
+    fitting = masked_files(data, wanted, mask, names, most_bytes=MAX_BYTES, with_traces=False)
+    fitting += undated_logs(data, reader, mask, names)
     while (files := packed_files(fitting)).size > MAX_BYTES // 2:
         fitting.pop()
     room = MAX_BYTES - files.size
     while (
-        lines := packed_messages(incident, reader, _in_order(reader, surroundings, places), mask, names, usual=usual)
+        lines := packed_messages(data, reader, _in_order(reader, surroundings, places), mask, names, usual=usual)
     ).size > room:
         for around in surroundings:
             around.drop_farthest()
@@ -44,7 +44,7 @@ def logs_around_incidents(incident: Incident, report: Report, mask: Mask) -> Pag
     return PageLogs(
         blocks=(*lines.blocks, *files.blocks),
         lines=_lines_in(lines, files),
-        periods=_periods(incident, surroundings),
+        periods=_periods(data, surroundings),
         is_masked=mask.hides_secrets,
         has_all_times=False,
         is_cut=not all(around.is_whole for around in surroundings),
@@ -52,44 +52,44 @@ def logs_around_incidents(incident: Incident, report: Report, mask: Mask) -> Pag
     )
 
 
-def all_logs(incident: Incident, report: Report, mask: Mask) -> PageLogs:
+def all_logs(data: ClusterData, report: Report, mask: Mask) -> PageLogs:
     """Return every line of the logs, and every file that is cited or was understood."""
-    reader, names = thorough_log_reader(incident), _names_in_report(incident, mask)
-    others = _other_files(incident, reader)
+    reader, names = thorough_log_reader(data), _names_in_report(data, mask)
+    others = _other_files(data, reader)
     cited = {entry.path for entry in wanted_files(report, cited_places(report), others)}
     wanted = [entry for entry in others if entry.format or entry.path in cited]
-    messages = list(reader.messages(incident.asked))
-    whole_files = masked_files(incident, wanted, mask, names, most_bytes=inf, with_traces=True)
-    files = packed_files([*whole_files, *undated_logs(incident, reader, mask, names)])
-    lines = packed_messages(incident, reader, messages, mask, names, usual=_usual_messages(incident, report))
+    messages = list(reader.messages(data.asked))
+    whole_files = masked_files(data, wanted, mask, names, most_bytes=inf, with_traces=True)
+    files = packed_files([*whole_files, *undated_logs(data, reader, mask, names)])
+    lines = packed_messages(data, reader, messages, mask, names, usual=_usual_messages(data, report))
     return PageLogs(
         blocks=(*lines.blocks, *files.blocks),
         lines=_lines_in(lines, files),
         periods=((messages[0].time_us, messages[-1].time_us),) if messages else (),
         is_masked=mask.hides_secrets,
-        has_all_times=incident.asked == ALL_TIMES,
+        has_all_times=data.asked == ALL_TIMES,
         is_cut=False,
         left_out=(*_missing_files(wanted, files, names), *mask(_incomplete_logs(reader, files, names))),
     )
 
 
-def _usual_messages(incident: Incident, report: Report) -> UsualMessages:
+def _usual_messages(data: ClusterData, report: Report) -> UsualMessages:
     finding = report.verdict.finding
-    return baseline_beside(incident, microseconds(finding.time) if finding and finding.time else None)
+    return baseline_beside(data, microseconds(finding.time) if finding and finding.time else None)
 
 
-def _names_in_report(incident: Incident, mask: Mask) -> dict[str, str]:
-    paths = [entry.path for entry in incident.inputs]
+def _names_in_report(data: ClusterData, mask: Mask) -> dict[str, str]:
+    paths = [entry.path for entry in data.inputs]
     return dict(zip(paths, mask(paths), strict=True))
 
 
-def _other_files(incident: Incident, reader: LogReader) -> list[InputFile]:
-    return [entry for entry in incident.inputs if entry.path not in reader.logs and entry.skipped is None]
+def _other_files(data: ClusterData, reader: LogReader) -> list[InputFile]:
+    return [entry for entry in data.inputs if entry.path not in reader.logs and entry.skipped is None]
 
 
-def _focuses(incident: Incident, report: Report) -> Iterator[Focus]:
+def _focuses(data: ClusterData, report: Report) -> Iterator[Focus]:
     """Yield the incidents that the page tells, and the time of its headline or else the end of the logs."""
-    last_us, finding, told = end_of_logs(incident), report.verdict.finding, report.told_incident
+    last_us, finding, told = end_of_logs(data), report.verdict.finding, report.told_incident
     for entry in (told, *(tab.entry for tab in report.tabs)):
         if entry and entry.begin.time_us:
             yield Focus(entry.begin.time_us, entry.end_us or last_us, is_told=entry is told)
@@ -99,10 +99,10 @@ def _focuses(incident: Incident, report: Report) -> Iterator[Focus]:
         yield Focus(last_us, last_us)
 
 
-def _periods(incident: Incident, surroundings: Sequence[Surroundings]) -> tuple[tuple[int, int], ...]:
+def _periods(data: ClusterData, surroundings: Sequence[Surroundings]) -> tuple[tuple[int, int], ...]:
     """Return the periods that the messages cover, cut to the times of the files."""
     times = [message.time_us for around in surroundings for message in around.messages]
-    times += filter(None, incident.window_us)
+    times += filter(None, data.window_us)
     return tuple((max(begin, min(times)), min(end, max(times))) for begin, end in covered_periods(surroundings))
 
 

@@ -5,7 +5,7 @@ from contextlib import suppress
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence, InputFile, Source
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.files.safe_regex import lazy_compile
@@ -56,7 +56,7 @@ def _is_current(entry: InputFile, prefix: str) -> bool:
 
 
 def masked_files(
-    incident: Incident,
+    data: ClusterData,
     entries: Sequence[InputFile],
     mask: Mask,
     names: Mapping[str, str],
@@ -67,28 +67,28 @@ def masked_files(
     """Return those of the files that fit into `most_bytes`."""
     files = []
     for entry, node in zip(entries, mask([entry.node for entry in entries]), strict=True):
-        text = _text_of(incident, entry, int(min(most_bytes, MAX_FILE_BYTES)))
+        text = _text_of(data, entry, int(min(most_bytes, MAX_FILE_BYTES)))
         if text is None or (not with_traces and _has_trace(entry.path, text)):
             continue
         if (lines := mask.file(entry.path, text)) is None:
             continue
         most_bytes -= len(text)
         numbers = None
-        if line_map := incident.line_maps.get(entry.path):
+        if line_map := data.line_maps.get(entry.path):
             numbers = [*map(line_map.original, range(1, len(lines) + 1))]
         files.append(PageFile(name=names[entry.path], node=node, lines=lines, numbers=numbers))
     return files
 
 
-def undated_logs(incident: Incident, reader: LogReader, mask: Mask, names: Mapping[str, str]) -> list[PageFile]:
+def undated_logs(data: ClusterData, reader: LogReader, mask: Mask, names: Mapping[str, str]) -> list[PageFile]:
     """Return the logs of services that have no times, and so no place among the merged lines.  Vendors' traces stay out."""
     wanted: dict[str, list[int]] = {}
     for part in reader.undated_parts():
         if part.file.endswith(SERVICE_LOGS_FILE) and not is_vendor_trace(part.origin):
             wanted.setdefault(part.file, []).extend(part.numbers)
     files = []
-    for entry in (entry for entry in incident.inputs if entry.path in wanted):
-        for file in masked_files(incident, [entry], mask, names, most_bytes=MAX_FILE_BYTES, with_traces=True):
+    for entry in (entry for entry in data.inputs if entry.path in wanted):
+        for file in masked_files(data, [entry], mask, names, most_bytes=MAX_FILE_BYTES, with_traces=True):
             all_lines = file.numbered_lines
             lines = [all_lines[number - 1] for number in wanted[entry.path] if number <= len(all_lines)]
             files.append(file._replace(lines=[line.text for line in lines], numbers=[line.line for line in lines]))
@@ -100,8 +100,8 @@ def _has_trace(path: str, text: bytes) -> bool:
     return any(map(is_vendor_trace, (path, *_PATH_IN_HEADING.findall(text.decode("utf-8", "replace")))))
 
 
-def _text_of(incident: Incident, entry: InputFile, most_bytes: int) -> bytes | None:
-    path = incident.quotes.path_of(entry.path)
+def _text_of(data: ClusterData, entry: InputFile, most_bytes: int) -> bytes | None:
+    path = data.quotes.path_of(entry.path)
     if path is None or entry.bytes > most_bytes:
         return None
     with suppress(OSError, *DECOMPRESSION_ERRORS), open_decompressed(path) as file:

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.logs.lines.line_map import LineMaps, in_original_lines
 from ha_report.logs.reader.merged_logs import LogReader
 from ha_report.logs.reader.message import LogMessage
@@ -29,7 +29,7 @@ class Packed(NamedTuple):
 
 
 def packed_messages(
-    incident: Incident,
+    data: ClusterData,
     reader: LogReader,
     messages: Sequence[LogMessage],
     mask: Mask,
@@ -38,7 +38,7 @@ def packed_messages(
     usual: UsualMessages,
 ) -> Packed:
     """Return the messages, which are in order of time.  `names` has the name that each file has in the report."""
-    masked = [_as_cited(message, incident.line_maps) for message in masked_messages(reader, messages, mask)]
+    masked = [_as_cited(message, data.line_maps) for message in masked_messages(reader, messages, mask)]
     codes = {path: code for code, path in enumerate(reader.logs)}
     lines: defaultdict[str, set[int]] = defaultdict(set)
     others: list[int] = []  # message, file and line of each later line of a message, and of its copies in other logs

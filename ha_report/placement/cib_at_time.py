@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from datetime import datetime
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.cluster.cluster_data import per_incident
+from ha_report.cluster.cluster_data import per_cluster
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.model.core import Source
@@ -20,7 +20,7 @@ from ha_report.times import instant
 from ha_report.translation import Phrase
 
 if TYPE_CHECKING:
-    from ha_report.cluster.cluster_data import Incident
+    from ha_report.cluster.cluster_data import ClusterData
     from ha_report.placement.cluster_model import ClusterModel
     from ha_report.placement.reasons.explain import Explainer
 
@@ -49,12 +49,12 @@ class EvaluatedCib(NamedTuple):
         return Explainer(self.placement)
 
 
-@per_incident
-def scheduler_inputs(incident: Incident) -> list[tuple[int, str]]:
+@per_cluster
+def scheduler_inputs(data: ClusterData) -> list[tuple[int, str]]:
     """Return the times and files of the scheduler's inputs, in order; of copies on several nodes the first."""
     file_by_time: dict[int, str] = {}
-    for snapshot in incident.snapshots:
-        if snapshot.format == "cib" and snapshot.time_us is not None and snapshot.file in incident.cibs:
+    for snapshot in data.snapshots:
+        if snapshot.format == "cib" and snapshot.time_us is not None and snapshot.file in data.cibs:
             file_by_time.setdefault(snapshot.time_us, snapshot.file)
             if _sequence_number(snapshot.file) > _sequence_number(file_by_time[snapshot.time_us]):
                 file_by_time[snapshot.time_us] = snapshot.file  # of the same second the later decision
@@ -66,35 +66,35 @@ def _sequence_number(file: str) -> int:
     return whole_number("".join(filter(str.isdigit, file.rpartition("/")[2].partition(".")[0]))) or 0
 
 
-def latest_state(incident: Incident) -> StateFile | None:
+def latest_state(data: ClusterData) -> StateFile | None:
     """Return the newest CIB with a status section: a collected one, or else the scheduler's last input."""
-    gathered = [state for state in _collected_cibs(incident) if _has_node_states(state.root)]
+    gathered = [state for state in _collected_cibs(data) if _has_node_states(state.root)]
     if gathered:
         return max(gathered, key=lambda state: _cib_version(state.root))
-    inputs = scheduler_inputs(incident)
-    return state_at(incident, inputs[-1][0]) if inputs else None
+    inputs = scheduler_inputs(data)
+    return state_at(data, inputs[-1][0]) if inputs else None
 
 
-def latest_configuration(incident: Incident) -> StateFile | None:
+def latest_configuration(data: ClusterData) -> StateFile | None:
     """Return the newest CIB that names nodes, with or without their state."""
-    candidates = (state for state in _collected_cibs(incident) if any(children(child(child(state.root, "configuration"), "nodes"), "node")))  # fmt: skip
+    candidates = (state for state in _collected_cibs(data) if any(children(child(child(state.root, "configuration"), "nodes"), "node")))  # fmt: skip
     return max(candidates, key=lambda state: _cib_version(state.root), default=None)
 
 
-def state_at(incident: Incident, time_us: int) -> StateFile | None:
+def state_at(data: ClusterData, time_us: int) -> StateFile | None:
     """Return the scheduler's last input up to a time."""
-    before = [entry for entry in scheduler_inputs(incident) if entry[0] <= time_us]
+    before = [entry for entry in scheduler_inputs(data) if entry[0] <= time_us]
     for input_us, file in reversed(before):
-        root = incident.cibs[file]()
+        root = data.cibs[file]()
         if root is not None and _has_node_states(root):
             return StateFile(file, input_us, root)
     return None
 
 
-def _collected_cibs(incident: Incident) -> Iterator[StateFile]:
-    for snapshot in incident.snapshots:
-        if snapshot.format == "cib" and snapshot.time_us is None and snapshot.file in incident.cibs:
-            root = incident.cibs[snapshot.file]()
+def _collected_cibs(data: ClusterData) -> Iterator[StateFile]:
+    for snapshot in data.snapshots:
+        if snapshot.format == "cib" and snapshot.time_us is None and snapshot.file in data.cibs:
+            root = data.cibs[snapshot.file]()
             if root is not None:
                 yield StateFile(snapshot.file, None, root)
 
@@ -107,24 +107,24 @@ def _cib_version(root: Element) -> tuple[int, ...]:
     return tuple(whole_number(root.attrib.get(name)) or 0 for name in _VERSION_ATTRIBUTES)
 
 
-def evaluate_cib(incident: Incident, state: StateFile) -> EvaluatedCib:
+def evaluate_cib(data: ClusterData, state: StateFile) -> EvaluatedCib:
     """Return the evaluation of a CIB for its time, or for the time when the files were gathered."""
     from ha_report.placement.schedule import evaluate, scheduler_result  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
-    return EvaluatedCib(state.file, state.time_us, scheduler_result(*evaluate(state.root, time_of(incident, state))))
+    return EvaluatedCib(state.file, state.time_us, scheduler_result(*evaluate(state.root, time_of(data, state))))
 
 
-def time_of(incident: Incident, state: StateFile) -> datetime | None:
+def time_of(data: ClusterData, state: StateFile) -> datetime | None:
     """Return the time of a CIB, or the last time in the files; rules on the time of day go by local time."""
-    time_us = state.time_us or last_of(incident.window_us[1], *known_times(incident.snapshots))
-    return instant(time_us).astimezone(incident.zone) if time_us else None
+    time_us = state.time_us or last_of(data.window_us[1], *known_times(data.snapshots))
+    return instant(time_us).astimezone(data.zone) if time_us else None
 
 
-@per_incident
-def latest_evaluation(incident: Incident) -> EvaluatedCib | None:
+@per_cluster
+def latest_evaluation(data: ClusterData) -> EvaluatedCib | None:
     """Return the evaluation of the newest state; None if no file has one."""
-    state = latest_state(incident)
-    return evaluate_cib(incident, state) if state is not None else None
+    state = latest_state(data)
+    return evaluate_cib(data, state) if state is not None else None
 
 
 class LatestCib(NamedTuple):
@@ -139,12 +139,12 @@ class LatestCib(NamedTuple):
         return Source(self.file, line) if line else None
 
 
-@per_incident
-def latest_cib(incident: Incident) -> LatestCib | None:
+@per_cluster
+def latest_cib(data: ClusterData) -> LatestCib | None:
     """Return the latest CIB, if possible one with the state of the nodes; None if there is none."""
-    if state := latest_evaluation(incident):
+    if state := latest_evaluation(data):
         return LatestCib(state.file, state.placement.cluster, has_state=True)
-    for file, read in reversed(incident.cibs.items()):
+    for file, read in reversed(data.cibs.items()):
         if (root := read()) is not None:
             from ha_report.placement.schedule import evaluate  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
@@ -152,15 +152,15 @@ def latest_cib(incident: Incident) -> LatestCib | None:
     return None
 
 
-def with_later_stops(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
+def with_later_stops(data: ClusterData, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
     """Return the answers for the newest CIB, corrected where the history shows that a resource has stopped since."""
-    return [_as_stopped_answer(answer) if _has_stopped(incident, answer) else answer for answer in answers]
+    return [_as_stopped_answer(answer) if _has_stopped(data, answer) else answer for answer in answers]
 
 
-def _has_stopped(incident: Incident, answer: PlacementAnswer) -> bool:
-    names = primitives_in(incident, answer.resource)
+def _has_stopped(data: ClusterData, answer: PlacementAnswer) -> bool:
+    names = primitives_in(data, answer.resource)
     return answer.verdict == NodeVerdict.RUNS and any(
-        answer.node in resource_location(incident, name).stopped for name in names
+        answer.node in resource_location(data, name).stopped for name in names
     )
 
 

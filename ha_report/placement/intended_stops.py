@@ -5,7 +5,7 @@ Source: `pcmk_write_ticket_atomic()` of booth, which records the site that holds
 
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import TICKET
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.model import FactKind
@@ -21,34 +21,34 @@ _PERMANENT_EXCLUSIONS = ("location", "built-in-attribute", "opt-in", "discovery"
 _MAX_RESOURCES = 100  # each takes a walk through all others
 
 
-def present_state(incident: Incident) -> ServiceState:
+def present_state(data: ClusterData) -> ServiceState:
     """Return the state of all services, in which those that are stopped as configured are not outages."""
-    return service_state(incident, frozenset(stopped_as_configured(incident)))
+    return service_state(data, frozenset(stopped_as_configured(data)))
 
 
-@per_incident
-def stopped_as_configured(incident: Incident) -> dict[str, Reason]:
+@per_cluster
+def stopped_as_configured(data: ClusterData) -> dict[str, Reason]:
     """Return the primitives that are not meant to run or to be promoted now, each with the reason."""
-    state = latest_evaluation(incident) if impaired_resources(incident) else None
+    state = latest_evaluation(data) if impaired_resources(data) else None
     if state is None:
         return {}
     cluster = state.placement.cluster
     if not (any(entry.rule for entry in cluster.locations) or any(entry.tickets for entry in cluster.by_id.values())):
         return {}
-    explainer, unpromoted, reasons = state.explainer(), promoted_nowhere(incident), {}
-    for name in sorted(impaired_resources(incident))[:_MAX_RESOURCES]:
-        answers = explainer.answers(name) if name in unpromoted or is_down_now(incident, name) else []
+    explainer, unpromoted, reasons = state.explainer(), promoted_nowhere(data), {}
+    for name in sorted(impaired_resources(data))[:_MAX_RESOURCES]:
+        answers = explainer.answers(name) if name in unpromoted or is_down_now(data, name) else []
         running = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS and name in unpromoted]
-        if reason := _intended_reason(incident, name, running or answers):
+        if reason := _intended_reason(data, name, running or answers):
             reasons[name] = reason
     return reasons
 
 
-def _intended_reason(incident: Incident, name: str, answers: list[PlacementAnswer]) -> Reason | None:
+def _intended_reason(data: ClusterData, name: str, answers: list[PlacementAnswer]) -> Reason | None:
     """Return the schedule or ticket that keeps a resource from each node on which it could ever run."""
     first_reason = None
     for answer in answers:
-        intended = next((reason for reason in answer.reasons if _is_intended(incident, name, reason)), None)
+        intended = next((reason for reason in answer.reasons if _is_intended(data, name, reason)), None)
         roots = (root for reason in answer.reasons for root in roots_of_reason(reason))
         is_excluded = any(root.kind in _PERMANENT_EXCLUSIONS or root.kind.startswith("node-") for root in roots)
         if intended is None and (not is_excluded or _is_scheduled_for(answer, answers)):
@@ -64,42 +64,42 @@ def _is_scheduled_for(answer: PlacementAnswer, answers: list[PlacementAnswer]) -
     return "schedule" in kinds and kinds_here.isdisjoint(_PERMANENT_EXCLUSIONS)
 
 
-def _is_intended(incident: Incident, name: str, reason: Reason) -> bool:
+def _is_intended(data: ClusterData, name: str, reason: Reason) -> bool:
     roots = list(roots_of_reason(reason))
     if tickets := [root.name or "" for root in roots if root.kind == "ticket"]:
-        return all(_is_passive_site(incident, name, ticket) for ticket in tickets)
-    return any(root.kind == "schedule" for root in roots) and not _was_interrupted(incident, name, reason)
+        return all(_is_passive_site(data, name, ticket) for ticket in tickets)
+    return any(root.kind == "schedule" for root in roots) and not _was_interrupted(data, name, reason)
 
 
-def _was_interrupted(incident: Incident, name: str, reason: Reason) -> bool:
+def _was_interrupted(data: ClusterData, name: str, reason: Reason) -> bool:
     """Return whether the last run of a resource ended through a failure, or after a change to the constraints of `reason`."""
-    runs = facts_of_resource(incident, name, FactKind.RAN)
-    if any(down.lasts and down.how == "failure" for down in facts_of_resource(incident, name, FactKind.DOWN)):
+    runs = facts_of_resource(data, name, FactKind.RAN)
+    if any(down.lasts and down.how == "failure" for down in facts_of_resource(data, name, FactKind.DOWN)):
         return True
     constraints = {link.element for link in links_of(reason)}
-    edits = (change.time_us for change in changes_of(incident) if change.subject in constraints)
+    edits = (change.time_us for change in changes_of(data) if change.subject in constraints)
     return bool(runs) and any(runs[-1].span[0] <= time_us <= runs[-1].span[1] for time_us in edits)
 
 
-def _is_passive_site(incident: Incident, name: str, ticket: str) -> bool:
+def _is_passive_site(data: ClusterData, name: str, ticket: str) -> bool:
     """Return whether booth handed a ticket to another site without an error, or this site never had it."""
-    state = latest_evaluation(incident)
+    state = latest_evaluation(data)
     ticket_state = state.placement.cluster.tickets.get(ticket) if state else None
     if ticket_state is None or is_true(ticket_state.get("granted")):  # unknown to the cluster, or in standby
         return False
     if "owner" in ticket_state:
-        return ticket_state["owner"] not in NO_OWNER and not _was_ticket_lost(incident, ticket)
-    return "last-granted" not in ticket_state and not facts_of_resource(incident, name, FactKind.RAN)
+        return ticket_state["owner"] not in NO_OWNER and not _was_ticket_lost(data, ticket)
+    return "last-granted" not in ticket_state and not facts_of_resource(data, name, FactKind.RAN)
 
 
-def _was_ticket_lost(incident: Incident, ticket: str) -> bool:
+def _was_ticket_lost(data: ClusterData, ticket: str) -> bool:
     """Return whether this site held a ticket until booth reported an error, or until somebody ran crm_ticket."""
-    held = [fact for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket]
-    changes = [change for change in changes_of(incident) if (change.kind, change.subject) == (TICKET, ticket)]
+    held = [fact for fact in facts_of(data, FactKind.TICKET) if fact.detail == ticket]
+    changes = [change for change in changes_of(data) if (change.kind, change.subject) == (TICKET, ticket)]
     if changes and changes[-1].user and "crm_ticket" in changes[-1].command_text:
         return True
     if not held:
         return False
     rows = [row for row in daemon_symptoms() if "boothd" in row.programs and row.severity == "error"]
-    events = between(events_of(incident, "daemon-warning"), held[-1].span[0], END_OF_TIME)
+    events = between(events_of(data, "daemon-warning"), held[-1].span[0], END_OF_TIME)
     return any(event.program in row.programs and row.search(event.text) for event in events for row in rows)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.event_lookups import distinct_events, timed_events_of
 from ha_report.cluster.model.core import Source
@@ -39,37 +39,37 @@ class Move(NamedTuple):
     source: Source  # the scheduler's input, or the log line
 
 
-def moves(incident: Incident, name: str) -> list[Move]:
+def moves(data: ClusterData, name: str) -> list[Move]:
     """Return the moves of a resource in order of time: from scheduler inputs if possible, else from the logs."""
-    planned = _planned_actions(incident, name)
-    inputs = [time_us for time_us, _ in scheduler_inputs(incident)]
+    planned = _planned_actions(data, name)
+    inputs = [time_us for time_us, _ in scheduler_inputs(data)]
     if planned:
         times = [event.time_us for event in planned]
         inputs = [
             input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= INPUT_SAVED for time_us in times)
         ]
-    all_moves = [move for time_us in inputs[-_MAX_INPUTS:] for move in _moves_from_input(incident, name, time_us)]
+    all_moves = [move for time_us in inputs[-_MAX_INPUTS:] for move in _moves_from_input(data, name, time_us)]
     all_moves += [
         move
         for event in planned
-        if (move := _move_from_log(incident, name, event))
+        if (move := _move_from_log(data, name, event))
         and not any(abs(move.time_us - known.time_us) <= INPUT_SAVED for known in all_moves)
     ]
-    all_moves += _moves_without_decision(incident, name, all_moves)
+    all_moves += _moves_without_decision(data, name, all_moves)
     return sorted(all_moves, key=lambda move: move.time_us)
 
 
-def _moves_without_decision(incident: Incident, name: str, decided: Sequence[Move]) -> list[Move]:
+def _moves_without_decision(data: ClusterData, name: str, decided: Sequence[Move]) -> list[Move]:
     """Return the moves that the history has and no decision explains, as the DC's files are missing."""
-    first = next(iter(primitives_in(incident, name)), name)
+    first = next(iter(primitives_in(data, name)), name)
     unexplained = []
-    for before, after in moves_of_history(incident, first):
+    for before, after in moves_of_history(data, first):
         end_us = before.end_us or before.begin_us
         if not any(
             move.after == after.node and before.begin_us <= move.time_us <= after.begin_us + INPUT_SAVED
             for move in decided
         ):
-            cause = _preceding_event(incident, {name, first}, before.node, end_us + INPUT_SAVED)
+            cause = _preceding_event(data, {name, first}, before.node, end_us + INPUT_SAVED)
             reason = Reason("event", cause.text) if cause else Reason("log", _NO_DECISION)
             source = (cause and cause.sources[0]) or after.source
             moved_us = end_us if after.first.is_exact else after.begin_us
@@ -77,19 +77,19 @@ def _moves_without_decision(incident: Incident, name: str, decided: Sequence[Mov
     return unexplained
 
 
-def _planned_actions(incident: Incident, name: str) -> list[TimedEvent]:
+def _planned_actions(data: ClusterData, name: str) -> list[TimedEvent]:
     """Return the logged scheduler actions that start, stop or move a resource or its members."""
-    names = {name, *primitives_in(incident, name)}
-    events = distinct_events(timed_events_of(incident, "action-planned"))
+    names = {name, *primitives_in(data, name)}
+    events = distinct_events(timed_events_of(data, "action-planned"))
     return [event for event in events if event.operation in _PLACEMENT_ACTIONS and event.base_resource in names]
 
 
-def _moves_from_input(incident: Incident, name: str, time_us: int) -> Iterator[Move]:
+def _moves_from_input(data: ClusterData, name: str, time_us: int) -> Iterator[Move]:
     """Yield the moves of a resource that result from the scheduler input at `time_us`."""
-    state = state_at(incident, time_us)
+    state = state_at(data, time_us)
     if state is None or state.time_us != time_us:
         return
-    placement = evaluate_cib(incident, state).placement
+    placement = evaluate_cib(data, state).placement
     for unit in units_of(placement.cluster.resources, name):
         before, after = unit[0].current_node, _target_node(placement, unit)
         if before is after or (before is None and unit[0].removed):
@@ -97,7 +97,7 @@ def _moves_from_input(incident: Incident, name: str, time_us: int) -> Iterator[M
         if before is not None:
             reasons = Explainer(placement).why_not(unit, before)
         else:
-            reasons = _lifted_obstacle(incident, name, after, time_us)
+            reasons = _lifted_obstacle(data, name, after, time_us)
         line = reasons[0].line if reasons else None
         from_node = before.name if before else None
         to_node = after.name if after else None
@@ -113,12 +113,12 @@ def _target_node(placement: SchedulerResult, unit: list[Resource]) -> Node | Non
     return nodes.pop() if len(nodes) == 1 else None
 
 
-def _lifted_obstacle(incident: Incident, name: str, node: Node | None, time_us: int) -> tuple[Reason, ...]:
+def _lifted_obstacle(data: ClusterData, name: str, node: Node | None, time_us: int) -> tuple[Reason, ...]:
     """Return what kept a resource off `node` in the previous scheduler input."""
-    state = state_at(incident, time_us - 1)
+    state = state_at(data, time_us - 1)
     if state is None or node is None:
         return ()
-    answers = Explainer(evaluate_cib(incident, state).placement).answers(name)
+    answers = Explainer(evaluate_cib(data, state).placement).answers(name)
     if not answers:
         text = Phrase("The resource had just been added")
         return (Reason("new", text),)
@@ -131,7 +131,7 @@ def _lifted_obstacle(incident: Incident, name: str, node: Node | None, time_us: 
     return (Reason("no-longer", text),)
 
 
-def _move_from_log(incident: Incident, name: str, event: TimedEvent) -> Move | None:
+def _move_from_log(data: ClusterData, name: str, event: TimedEvent) -> Move | None:
     """Return a move as the log has it, such as "Move r_ip (node01 -> node02) due to node availability"."""
     nodes = _ROLES.sub(" ", event.value_text).split()
     if not nodes:
@@ -140,7 +140,7 @@ def _move_from_log(incident: Incident, name: str, event: TimedEvent) -> Move | N
     after = None if event.operation == "Stop" else nodes[-1]
     if before == after:
         return None
-    cause = _preceding_event(incident, {name, event.base_resource}, before, event.time_us)
+    cause = _preceding_event(data, {name, event.base_resource}, before, event.time_us)
     if cause is not None:
         reason = Reason("event", cause.text, cause.sources[0].line)
         return Move(event.time_us, before, after, (reason,), cause.sources[0])
@@ -152,19 +152,19 @@ def _move_from_log(incident: Incident, name: str, event: TimedEvent) -> Move | N
     return Move(event.time_us, before, after, (Reason("log", text),), source)
 
 
-def _preceding_event(incident: Incident, names: set[str], node: str | None, time_us: int) -> Statement | None:
+def _preceding_event(data: ClusterData, names: set[str], node: str | None, time_us: int) -> Statement | None:
     """Return what happened to a resource or its node just before the scheduler's decision."""
     if node is None:
         return None
     facts = [
         fact
-        for fact in facts_of_node(incident, node, FactKind.FAILED, *_NODE_UNAVAILABLE_KINDS)
+        for fact in facts_of_node(data, node, FactKind.FAILED, *_NODE_UNAVAILABLE_KINDS)
         if fact.time_us is not None and 0 <= time_us - fact.time_us <= DECISION_AFTER_FENCING
         if fact.sources and (fact.kind in _NODE_UNAVAILABLE_KINDS or fact.resource in names)
     ]
     if not facts:
         return None
-    statement, reason = describe_start(incident, facts[-1:], None), common_reason(incident, facts[-1:])
+    statement, reason = describe_start(data, facts[-1:], None), common_reason(data, facts[-1:])
     if reason:
         return statement._replace(text=Phrase("{what} ({why})", what=statement.text, why=reason))
     return statement

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.config.service_names import service_names
 from ha_report.cluster.model.core import Event, Source
@@ -22,27 +22,27 @@ UNKNOWN_FENCE_AGENT = "stonith:fence_unknown"
 _AGENT_SCRIPT = lazy_compile(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
 
 
-@per_incident
-def trouble_of_failure(incident: Incident, failure: Failure) -> Trouble:
+@per_cluster
+def trouble_of_failure(data: ClusterData, failure: Failure) -> Trouble:
     """Return the trouble of a failed operation."""
-    reports = new_lines_of_agent(incident, failure)
+    reports = new_lines_of_agent(data, failure)
     agent = failure.agent or _agent_in(reports)
     reasons = tuple(filter(None, [failure.reason]))
     if failure.is_fence_device and failure.operation != "stop":
-        reports = fence_devices.fence_agent_messages_of(incident, failure)
-        agent = _fence_agent(incident, failure.resource, reports)
+        reports = fence_devices.fence_agent_messages_of(data, failure)
+        agent = _fence_agent(data, failure.resource, reports)
         reasons += tuple(filter(None, [failure.first.rc_text]))
     return Trouble(
         kind=TroubleKind.FENCING if failure.is_fence_device else TroubleKind.OPERATION,
         resource=failure.resource,
         node=failure.node,
         time_us=failure.time_us,
-        period=period_of(incident, failure),
+        period=period_of(data, failure),
         agent=agent,
-        speakers=service_names(incident, failure.resource, agent),
+        speakers=service_names(data, failure.resource, agent),
         reasons=reasons,
         reports=reports,
-        lasts=_is_ongoing(incident, failure),
+        lasts=_is_ongoing(data, failure),
         failure=failure,
     )
 
@@ -54,21 +54,21 @@ def _agent_in(lines: Iterable[Event]) -> str | None:
     return next(iter((*programs, *scripts)), None)
 
 
-def _is_ongoing(incident: Incident, failure: Failure) -> bool:
+def _is_ongoing(data: ClusterData, failure: Failure) -> bool:
     """Say whether the resource has not run on the node since it failed there."""
     last = failure.operations[-1].time
-    if failure.node in resource_location(incident, failure.resource).running:
+    if failure.node in resource_location(data, failure.resource).running:
         return False
-    return last is None or _last_starts(incident, failure.resource).get(failure.node, 0) <= microseconds(last)
+    return last is None or _last_starts(data, failure.resource).get(failure.node, 0) <= microseconds(last)
 
 
-@per_incident
-def _last_starts(incident: Incident, resource: str) -> dict[str | None, int]:
-    return {interval.node: interval.begin_us for interval in run_intervals_of(incident, resource)}
+@per_cluster
+def _last_starts(data: ClusterData, resource: str) -> dict[str | None, int]:
+    return {interval.node: interval.begin_us for interval in run_intervals_of(data, resource)}
 
 
 def trouble_of_fencing(
-    incident: Incident,
+    data: ClusterData,
     reports: Iterable[Event],
     device: str | None,
     node: str | None,
@@ -80,7 +80,7 @@ def trouble_of_fencing(
     named = {"operation": "fencing", "resource": device or "DEVICE"}
     if target:
         named["plug"] = target
-    agent = _fence_agent(incident, device, lines)
+    agent = _fence_agent(data, device, lines)
     return Trouble(
         TroubleKind.FENCING,
         device or NO_RESOURCE,
@@ -92,10 +92,10 @@ def trouble_of_fencing(
     )
 
 
-def _fence_agent(incident: Incident, device: str | None, lines: Iterable[Event]) -> str:
+def _fence_agent(data: ClusterData, device: str | None, lines: Iterable[Event]) -> str:
     """Return the agent of a fence device as symptoms name it; an unknown agent matches only the generic symptoms."""
     names = (name for event in lines if (name := fence_devices.agent_or_device_of(event)) and name != device)
-    configured = agent_type(agent_of(incident, device)) if device else None
+    configured = agent_type(agent_of(data, device)) if device else None
     program = configured or next(names, "")
     if program.startswith(("fence_", "external/")):
         return f"stonith:{program}"
@@ -103,7 +103,7 @@ def _fence_agent(incident: Incident, device: str | None, lines: Iterable[Event])
 
 
 def trouble_of_reports(
-    incident: Incident,
+    data: ClusterData,
     kind: TroubleKind,
     reports: Iterable[Event],
     named: Mapping[str, str],
@@ -117,7 +117,7 @@ def trouble_of_reports(
     period = None
     if first.time_us is not None:
         period = TimeRange(first.time_us - JUST_BEFORE_TROUBLE, first.time_us)
-    has_recovered = cluster_recovered_after(incident, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)
+    has_recovered = cluster_recovered_after(data, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)
     return Trouble(
         kind=kind,
         resource=NO_RESOURCE,

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import COROSYNC_TO_PACEMAKER_LOSS, LINK_DETECTION_TIME
 from ha_report.facts.episodes import Episode, shutdown_of
 from ha_report.history.absences import Onset
@@ -23,13 +23,13 @@ class NodeTrouble(Trouble):
     request: ShutdownRequest | None = None  # if it was shut down
 
 
-def trouble_of_episode(incident: Incident, episode: Episode) -> NodeTrouble:
+def trouble_of_episode(data: ClusterData, episode: Episode) -> NodeTrouble:
     """Return the trouble of a departure.  Its period runs from before the node fell silent until the others reported it."""
     noticed_us, end = episode.departure.time_us, episode.boot_end
     silent_us = min(episode.fact.time_us or noticed_us, noticed_us)
     request = None
     if episode.departure.kind == "shutdown":
-        request = shutdown_of(incident, episode)
+        request = shutdown_of(data, episode)
     elif end and episode.onset is Onset.REQUEST:
         request = end.request
     return NodeTrouble(

@@ -6,7 +6,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.changes.cib_diffs import DELETE, patches_of
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import properties_of, property_source
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, time_or_end
 from ha_report.cluster.model.core import Source
@@ -28,18 +28,18 @@ class AttributeValue(NamedTuple):
     is_change: bool = False  # it was set at that time, and not only seen
 
 
-def value_at(incident: Incident, node: str | None, name: str, time_us: int) -> AttributeValue | None:
+def value_at(data: ClusterData, node: str | None, name: str, time_us: int) -> AttributeValue | None:
     """Return the value of an attribute at a time; None if it had none, or if that is not known."""
-    values = attribute_history(incident).get((node, name), [])
+    values = attribute_history(data).get((node, name), [])
     index = bisect_right(values, time_us, key=attrgetter("time_us"))
     return values[index - 1] if index and values[index - 1].text not in _UNSET else None
 
 
-@per_incident
-def attribute_history(incident: Incident) -> dict[_Key, list[AttributeValue]]:
+@per_cluster
+def attribute_history(data: ClusterData) -> dict[_Key, list[AttributeValue]]:
     """Return the successive values of each attribute."""
     history: dict[_Key, list[AttributeValue]] = {}
-    readings = (*_logged_values(incident), *_patched_values(incident), *_saved_values(incident))
+    readings = (*_logged_values(data), *_patched_values(data), *_saved_values(data))
     for key, value in sorted(readings, key=lambda reading: reading[1].time_us):
         values = history.setdefault(key, [])
         if not values or values[-1].text != value.text:
@@ -49,10 +49,10 @@ def attribute_history(incident: Incident) -> dict[_Key, list[AttributeValue]]:
     return history
 
 
-def _logged_values(incident: Incident) -> Iterator[tuple[_Key, AttributeValue]]:
+def _logged_values(data: ClusterData) -> Iterator[tuple[_Key, AttributeValue]]:
     seen = set()
-    log_begins = {entry.path: entry.first_time_us for entry in incident.inputs}
-    for event in events_of(incident, "attribute-changed"):
+    log_begins = {entry.path: entry.first_time_us for entry in data.inputs}
+    for event in events_of(data, "attribute-changed"):
         if not (event.reason and event.value and event.reason.startswith(_PREFIX)):
             continue
         key, source, old = (event.node, event.reason), Source(event.file, event.line), _OLD_VALUE.search(event.text)
@@ -62,8 +62,8 @@ def _logged_values(incident: Incident) -> Iterator[tuple[_Key, AttributeValue]]:
         yield key, AttributeValue(time_or_end(event), event.value, source, is_change=bool(old and old[1] not in _UNSET))
 
 
-def _patched_values(incident: Incident) -> Iterator[tuple[_Key, AttributeValue]]:
-    for patch in patches_of(incident):
+def _patched_values(data: ClusterData) -> Iterator[tuple[_Key, AttributeValue]]:
+    for patch in patches_of(data):
         for edit in patch.edits:
             own_id = edit.path[-1][1] if edit.path else None
             for pair in edit.element.iter():  # the element of a changed or deleted pair has no tag
@@ -72,13 +72,13 @@ def _patched_values(incident: Incident) -> Iterator[tuple[_Key, AttributeValue]]
                     yield (None, name[0]), AttributeValue(patch.time_us, text, edit.source, is_change=True)
 
 
-def _saved_values(incident: Incident) -> Iterator[tuple[_Key, AttributeValue]]:
+def _saved_values(data: ClusterData) -> Iterator[tuple[_Key, AttributeValue]]:
     """Yield the values in statuses and CIBs.  Those without a time count only for the end of the files."""
-    for name, text in properties_of(incident).items():
+    for name, text in properties_of(data).items():
         if name.startswith(_PREFIX):
-            yield (None, name), AttributeValue(END_OF_TIME, text, property_source(incident, name))
-    for snapshot in incident.snapshots:
-        if snapshot.time_us is None and snapshot.attributes is not incident.attributes:
+            yield (None, name), AttributeValue(END_OF_TIME, text, property_source(data, name))
+    for snapshot in data.snapshots:
+        if snapshot.time_us is None and snapshot.attributes is not data.attributes:
             continue
         for node, values in (*snapshot.attributes.items(), (None, snapshot.properties)):
             for name, text in values.items():

@@ -9,7 +9,7 @@ SAPHana/ra/SAPHanaController of SAPHanaSR-ScaleOut.
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type, configured_resources, parameters_of
 from ha_report.cluster.config.service_names import HANA_AGENTS
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
@@ -55,51 +55,51 @@ class HanaDatabase(NamedTuple):
     resource: str | None
 
 
-@per_incident
-def hana_databases(incident: Incident) -> list[HanaDatabase]:
+@per_cluster
+def hana_databases(data: ClusterData) -> list[HanaDatabase]:
     """Return the databases that have attributes."""
-    sids = sorted({name.split("_")[1] for _, name in attribute_history(incident)})
-    names = {base_name(row.id) for row in incident.resources} | failed_by_resource(incident).keys()
-    names.update(resource.id for resource in configured_resources(incident) if resource.agent)
-    resources = sorted(name for name in names if _is_database(incident, name))
+    sids = sorted({name.split("_")[1] for _, name in attribute_history(data)})
+    names = {base_name(row.id) for row in data.resources} | failed_by_resource(data).keys()
+    names.update(resource.id for resource in configured_resources(data) if resource.agent)
+    resources = sorted(name for name in names if _is_database(data, name))
     databases = []
     for sid in sids:
-        own = (name for name in resources if len(sids) == len(resources) == 1 or _has_sid(incident, name, sid))
+        own = (name for name in resources if len(sids) == len(resources) == 1 or _has_sid(data, name, sid))
         databases.append(HanaDatabase(sid, next(own, None)))
     return databases
 
 
-def _is_database(incident: Incident, name: str) -> bool:
-    if agent := agent_of(incident, name):
+def _is_database(data: ClusterData, name: str) -> bool:
+    if agent := agent_of(data, name):
         return agent_type(agent) in HANA_AGENTS
     return "saphana" in name.lower() and not any(word in name.lower() for word in ("hanatop", "hanafil"))
 
 
-def _has_sid(incident: Incident, name: str, sid: str) -> bool:
-    return sid in (parameters_of(incident, name) or {}).get("SID", name).lower()
+def _has_sid(data: ClusterData, name: str, sid: str) -> bool:
+    return sid in (parameters_of(data, name) or {}).get("SID", name).lower()
 
 
-def sites_at(incident: Incident, database: HanaDatabase, time_us: int = END_OF_TIME) -> list[HanaSite]:
+def sites_at(data: ClusterData, database: HanaDatabase, time_us: int = END_OF_TIME) -> list[HanaSite]:
     """Return the sites of a database at a time, by default at the end of the files."""
     prefix = f"hana_{database.sid}_"
-    nodes = sorted({node for node, name in attribute_history(incident) if node and name.startswith(prefix)})
-    return [site for node in nodes if (site := _site_of(incident, prefix, node, time_us))]
+    nodes = sorted({node for node, name in attribute_history(data) if node and name.startswith(prefix)})
+    return [site for node in nodes if (site := _site_of(data, prefix, node, time_us))]
 
 
-def _site_of(incident: Incident, prefix: str, node: str, time_us: int) -> HanaSite | None:
-    name = _text(value_at(incident, node, f"{prefix}site", END_OF_TIME))
+def _site_of(data: ClusterData, prefix: str, node: str, time_us: int) -> HanaSite | None:
+    name = _text(value_at(data, node, f"{prefix}site", END_OF_TIME))
 
     def of_node(attribute: str) -> AttributeValue | None:
-        return value_at(incident, node, prefix + attribute, time_us)
+        return value_at(data, node, prefix + attribute, time_us)
 
     def of_site(attribute: str) -> AttributeValue | None:
-        return value_at(incident, None, f"{prefix}site_{attribute}_{name}", time_us)
+        return value_at(data, None, f"{prefix}site_{attribute}_{name}", time_us)
 
     def of_database(attribute: str) -> AttributeValue | None:
-        return value_at(incident, None, f"{prefix}glob_{attribute}", time_us)
+        return value_at(data, None, f"{prefix}glob_{attribute}", time_us)
 
-    host = _text(of_node("vhost") or value_at(incident, node, f"{prefix}vhost", END_OF_TIME))
-    name_server = of_site("mns") or value_at(incident, None, f"{prefix}site_mns_{name}", END_OF_TIME)
+    host = _text(of_node("vhost") or value_at(data, node, f"{prefix}vhost", END_OF_TIME))
+    name_server = of_site("mns") or value_at(data, None, f"{prefix}site_mns_{name}", END_OF_TIME)
     if _text(name_server) not in (None, node, host):
         return None
     roles = of_site("srr") or of_node("roles")
@@ -131,50 +131,50 @@ def _text(value: AttributeValue | None) -> str | None:
     return value.text if value else None
 
 
-def active_primary(incident: Incident, database: HanaDatabase) -> HanaSite | None:
+def active_primary(data: ClusterData, database: HanaDatabase) -> HanaSite | None:
     """Return the only running primary at the end of the files, provided that the cluster has promoted that site."""
-    running = [site for site in sites_at(incident, database) if site.role == PRIMARY and site.runs]
-    running = [site for site in running if is_node_up(incident, site.node) is not False]
-    if len(running) == 1 and database.resource and promoted_nodes(incident, database.resource) == [running[0].node]:
+    running = [site for site in sites_at(data, database) if site.role == PRIMARY and site.runs]
+    running = [site for site in running if is_node_up(data, site.node) is not False]
+    if len(running) == 1 and database.resource and promoted_nodes(data, database.resource) == [running[0].node]:
         return running[0]
     return None
 
 
-def unregistered_site(incident: Incident, database: HanaDatabase) -> HanaSite | None:
+def unregistered_site(data: ClusterData, database: HanaDatabase) -> HanaSite | None:
     """Return the stopped site that is still configured as a primary, although another has taken over."""
-    if active_primary(incident, database) is None:
+    if active_primary(data, database) is None:
         return None
-    stopped = (site for site in sites_at(incident, database) if site.role == PRIMARY and site.runs is False)
-    return next((site for site in stopped if is_node_up(incident, site.node)), None)
+    stopped = (site for site in sites_at(data, database) if site.role == PRIMARY and site.runs is False)
+    return next((site for site in stopped if is_node_up(data, site.node)), None)
 
 
-def refused_secondary(incident: Incident, database: HanaDatabase) -> HanaSite | None:
+def refused_secondary(data: ClusterData, database: HanaDatabase) -> HanaSite | None:
     """Return the secondary that may not take over, if the database has no primary at the end of the files."""
-    if database.resource is None or database.resource not in promoted_nowhere(incident):
+    if database.resource is None or database.resource not in promoted_nowhere(data):
         return None
-    nodes = resource_location(incident, database.resource).running
-    sites = [site for site in sites_at(incident, database) if site.node in nodes]
+    nodes = resource_location(data, database.resource).running
+    sites = [site for site in sites_at(data, database) if site.node in nodes]
     if any(site.is_in_sync or (site.role == PRIMARY and site.runs) for site in sites):
         return None
     return next((site for site in sites if site.is_out_of_sync), None)
 
 
-def prevents_takeover(incident: Incident, resource: str) -> bool:
+def prevents_takeover(data: ClusterData, resource: str) -> bool:
     """Say whether the replication keeps the other site of a resource from being promoted at the end of the files."""
-    database = next((each for each in hana_databases(incident) if each.resource == resource), None)
+    database = next((each for each in hana_databases(data) if each.resource == resource), None)
     if database is None:
         return False
-    if active_primary(incident, database) is None:
-        return refused_secondary(incident, database) is not None
+    if active_primary(data, database) is None:
+        return refused_secondary(data, database) is not None
     return any(
-        site.is_out_of_sync or (site.role == PRIMARY and site.runs is False) for site in sites_at(incident, database)
+        site.is_out_of_sync or (site.role == PRIMARY and site.runs is False) for site in sites_at(data, database)
     )
 
 
-def sync_label(incident: Incident, site: HanaSite) -> str:
+def sync_label(data: ClusterData, site: HanaSite) -> str:
     """Return "SFAIL since 12:20:56", or only the state if no line shows when it was set."""
     if site.sync and site.sync.is_change and site.sync.time_us != END_OF_TIME:
-        return Phrase("{state} since {time}", state=site.sync.text, time=time_formatter(incident)(site.sync.time_us))
+        return Phrase("{state} since {time}", state=site.sync.text, time=time_formatter(data)(site.sync.time_us))
     return str(_text(site.sync))
 
 

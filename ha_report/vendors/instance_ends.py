@@ -11,7 +11,7 @@ from enum import Enum
 from itertools import islice
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, Window, per_incident
+from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
 from ha_report.cluster.time_tolerances import COMMAND_ENDS_INSTANCE, INSTANCE_END_NOTICED
 from ha_report.evidence.said import MAX_LINES_READ, end_of_moment
@@ -76,39 +76,39 @@ class InstanceLogs(NamedTuple):
     system: list[LogMessage]
 
 
-@per_incident
-def instance_logs(incident: Incident, trouble: Trouble) -> InstanceLogs:
+@per_cluster
+def instance_logs(data: ClusterData, trouble: Trouble) -> InstanceLogs:
     """Return the messages of a trouble's period.  After maintenance, the first monitor answers for all of that time."""
     logs = InstanceLogs([], [])
     if trouble.period is None:
         return logs
     begin_us, end_us = trouble.period
     if trouble.operation == "monitor":
-        for run in facts_during(incident, (end_us - SECOND, end_us), FactKind.RAN, FactKind.PROMOTED):
+        for run in facts_during(data, (end_us - SECOND, end_us), FactKind.RAN, FactKind.PROMOTED):
             if (run.resource, run.node) == (trouble.resource, trouble.node) and run.end and run.end.earliest_us:
                 begin_us = min(begin_us, max(run.end.earliest_us, end_us - INSTANCE_END_NOTICED))
-        pauses = facts_during(incident, trouble.period, FactKind.MAINTENANCE)
+        pauses = facts_during(data, trouble.period, FactKind.MAINTENANCE)
         begin_us = min([begin_us, *(pause.span[0] for pause in pauses if pause.node in (None, trouble.node))])
     window = Window(begin_us - begin_us % SECOND, end_of_moment(end_us))
-    latest = log_reader(incident).messages(window, wanted=is_outside_cluster, backwards=True, most_lines=MAX_LINES_READ)
-    parameters = parameters_then(incident, trouble)
+    latest = log_reader(data).messages(window, wanted=is_outside_cluster, backwards=True, most_lines=MAX_LINES_READ)
+    parameters = parameters_then(data, trouble)
     for message in reversed(list(islice(latest, _MAX_MESSAGES))):
         path, is_local = message.origin or message.source.file, message.node in (trouble.node, None)
         if is_trace_of(trouble.agent_type, parameters, path):
             # The directory of an SAP instance follows it, also where the cluster does not mount it.
-            if is_local or trouble.agent_type == "SAPInstance" or is_below(path, *cluster_mounts(incident)):
+            if is_local or trouble.agent_type == "SAPInstance" or is_below(path, *cluster_mounts(data)):
                 logs.traces.append(message)
         elif is_local:
             logs.system.append(message)
     return logs
 
 
-@per_incident
-def first_end(incident: Incident, trouble: Trouble) -> InstanceEnd | None:
+@per_cluster
+def first_end(data: ClusterData, trouble: Trouble) -> InstanceEnd | None:
     """Return how the instance of a failed monitor or start began to end, since it was last started."""
     if trouble.operation not in ("monitor", "start") or trouble.timed_out or trouble.time_us is None:
         return None
-    instance, logs = instance_of(incident, trouble), instance_logs(incident, trouble)
+    instance, logs = instance_of(data, trouble), instance_logs(data, trouble)
     commands = list(_user_commands(logs.system))
     own_commands = (each for each in commands if not _is_for_other_system(instance, each))
     starts = [each.message for each in own_commands if re.search(instance.start_command, each.command)]
@@ -171,10 +171,10 @@ def _kills_by_pid(
                 break
 
 
-def first_exit(incident: Incident, trouble: Trouble) -> tuple[str, LogMessage] | None:
+def first_exit(data: ClusterData, trouble: Trouble) -> tuple[str, LogMessage] | None:
     """Return the first process whose end a trace reports, for whatever reason, with that report."""
-    processes = instance_of(incident, trouble).processes
-    for message in instance_logs(incident, trouble).traces:
+    processes = instance_of(data, trouble).processes
+    for message in instance_logs(data, trouble).traces:
         if _ENDED.search(message.text) and (named := re.search(processes, message.text)):
             return named[0], message
     return None

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.troubles.model import Trouble
 
 _NOTHING = r"(?!)"
@@ -43,14 +43,14 @@ def sap_names(parameters: Mapping[str, str]) -> dict[str, str]:
     return {name: value for name, value in names.items() if value}
 
 
-def parameters_then(incident: Incident, trouble: Trouble) -> Mapping[str, str]:
+def parameters_then(data: ClusterData, trouble: Trouble) -> Mapping[str, str]:
     """Return the parameters that the resource had when it failed; none if they are not known."""
-    return parameters_at(incident, trouble.resource, trouble.time_us) or {}
+    return parameters_at(data, trouble.resource, trouble.time_us) or {}
 
 
-def instance_of(incident: Incident, trouble: Trouble) -> VendorInstance:
+def instance_of(data: ClusterData, trouble: Trouble) -> VendorInstance:
     """Return the instance of a failed resource."""
-    parameters = parameters_then(incident, trouble)
+    parameters = parameters_then(data, trouble)
     if trouble.agent_type == "oracle":
         return _oracle_instance(parameters.get("sid", ""), parameters.get("user", "oracle"))
     if trouble.agent_type == "oralsnr":

@@ -8,7 +8,7 @@ Sources: oracle_start() in heartbeat/oracle, oralsnr_start() in heartbeat/oralsn
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence
 from ha_report.evidence.said import usual_shapes
 from ha_report.files.safe_regex import lazy_compile
@@ -58,12 +58,12 @@ class VendorError(NamedTuple):
         return match[1] if match else None
 
 
-@per_incident
-def error_stack(incident: Incident, trouble: Trouble) -> list[VendorError]:
+@per_cluster
+def error_stack(data: ClusterData, trouble: Trouble) -> list[VendorError]:
     """Return the deciding error, followed by those that give its details, such as a file and the system's reason."""
     if trouble.period is None:
         return []
-    logs, usual = instance_logs(incident, trouble), usual_shapes(incident, trouble, trouble.period)
+    logs, usual = instance_logs(data, trouble), usual_shapes(data, trouble, trouble.period)
     agent = [message for message in logs.system if message.resource == trouble.resource]
     traces = [message for message in logs.traces if message.shape not in usual or _CODED_ERROR.search(message.text)]
     final = _coded_stack([message for message in agent if not _ON_THE_WAY.search(message.text)])
@@ -122,10 +122,10 @@ def _errors_by_level(traces: Sequence[LogMessage]) -> list[VendorError]:
     return sorted(errors, key=lambda error: clarity(error.words) < Clarity.REASON)[:1]
 
 
-def stalled_dependency(incident: Incident, trouble: Trouble) -> LogMessage | None:
+def stalled_dependency(data: ClusterData, trouble: Trouble) -> LogMessage | None:
     """Return a report that an NFS server or the directory of accounts did not answer, best one that names the account."""
-    reports = [message for message in instance_logs(incident, trouble).system if _reports_stall(message)]
-    account = instance_of(incident, trouble).account
+    reports = [message for message in instance_logs(data, trouble).system if _reports_stall(message)]
+    account = instance_of(data, trouble).account
     return min(reports, key=lambda message: account is None or account not in message.text, default=None)
 
 

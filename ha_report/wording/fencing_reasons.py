@@ -5,7 +5,7 @@ Sources: the callers of pe_fence_node() in lib/ of Pacemaker 2.1 and 3.0; reason
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import node_names
@@ -61,13 +61,13 @@ _BY_LOCK_MANAGER = {
 }
 
 
-def reason_for_fencing(incident: Incident, event: Event) -> tuple[FencingReason, Event] | None:
+def reason_for_fencing(data: ClusterData, event: Event) -> tuple[FencingReason, Event] | None:
     """Return the reason for a decision to fence, or for the result of a fencing, with the line that gives it."""
     if event.kind == "fencing-scheduled" and event.reason in _BY_SCHEDULER:
         return _BY_SCHEDULER[event.reason], event
     if event.kind != "fencing-result" or event.time_us is None:
         return None
-    recent = between(events_of(incident, "fencing-dlm", "fencing-result"), event.time_us - LONGEST_TOKEN, event.time_us)
+    recent = between(events_of(data, "fencing-dlm", "fencing-result"), event.time_us - LONGEST_TOKEN, event.time_us)
     requests = [line for line in recent if line.kind == "fencing-dlm"]
     targets = {line.node for line in recent if line.kind == "fencing-result"}
     # DLM knows only the node's id.  Without its name, a request counts only if no other node can be meant.
@@ -76,7 +76,7 @@ def reason_for_fencing(incident: Incident, event: Event) -> tuple[FencingReason,
         if (
             request.value
             and request.reason in _BY_LOCK_MANAGER
-            and node_names(incident).get(request.value, only_target) == event.node
+            and node_names(data).get(request.value, only_target) == event.node
         ):
             return _BY_LOCK_MANAGER[request.reason], request
     return None

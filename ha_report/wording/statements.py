@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_order import untimed_first
@@ -71,20 +71,20 @@ class WordedFact(NamedTuple):
     text: str
 
 
-def all_facts(incident: Incident) -> tuple[WordedFact, ...]:
+def all_facts(data: ClusterData) -> tuple[WordedFact, ...]:
     """Return all facts in order of time, each with its sentence."""
-    return tuple(WordedFact(fact, _sentence_of(incident, fact)) for fact in facts_of(incident))
+    return tuple(WordedFact(fact, _sentence_of(data, fact)) for fact in facts_of(data))
 
 
-def _sentence_of(incident: Incident, fact: Fact) -> Phrase:
+def _sentence_of(data: ClusterData, fact: Fact) -> Phrase:
     if fact.lasts and (state := describe_state([fact])):
         return state.text
-    return _start_text([fact], _downtimes(incident, [fact]), TimeWord)
+    return _start_text([fact], _downtimes(data, [fact]), TimeWord)
 
 
-def describe_start(incident: Incident, facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement:
+def describe_start(data: ClusterData, facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement:
     """Describe in the past tense how similar facts began; without a `clock`, omit the time."""
-    downtimes = _downtimes(incident, facts)
+    downtimes = _downtimes(data, facts)
     return statement_of(_start_text(facts, downtimes, clock), (*facts, *downtimes))
 
 
@@ -134,17 +134,14 @@ def describe_recurrence(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) 
     )
 
 
-def describe_facts(
-    incident: Incident, facts: Iterable[Fact], clock: TimeFormatter | None = TimeWord
-) -> list[Statement]:
+def describe_facts(data: ClusterData, facts: Iterable[Fact], clock: TimeFormatter | None = TimeWord) -> list[Statement]:
     """Return a statement for each set of similar facts: in the present tense if they hold at the end, else in the past."""
     compared = (
         _without_begin(fact) if fact.lasts and (clock is None or fact.kind in _KINDS_WITHOUT_SINCE) else fact
         for fact in facts
     )
     return [
-        describe_state(similar, clock) or describe_start(incident, similar, clock)
-        for similar in group_similar(compared)
+        describe_state(similar, clock) or describe_start(data, similar, clock) for similar in group_similar(compared)
     ]
 
 
@@ -232,13 +229,13 @@ def _joins_group(run: list[Fact], fact: Fact) -> bool:
     return _is_simultaneous(run[0], fact) and fact.resource != run[-1].resource and fact.resource != run[0].resource
 
 
-def _downtimes(incident: Incident, facts: Sequence[Fact]) -> list[Fact]:
+def _downtimes(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
     """Return the outage before each move or restart; empty unless all have one, as they share a sentence."""
     if facts[0].kind not in _TRANSFERS:
         return []
-    outages = [fact_with_id(incident, fact.follows) for fact in facts if fact.kind in _TRANSFERS and fact.follows]
+    outages = [fact_with_id(data, fact.follows) for fact in facts if fact.kind in _TRANSFERS and fact.follows]
     if len(outages) == len(facts) and all(outage.kind is FactKind.DOWN for outage in outages):
-        return [since_planned_stop(incident, outage) for outage in outages]
+        return [since_planned_stop(data, outage) for outage in outages]
     return []
 
 

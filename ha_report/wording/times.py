@@ -4,7 +4,7 @@ import math
 from collections.abc import Callable
 from functools import lru_cache
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import cluster_events
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW, WIDEST_RANGE
 from ha_report.history.time_bounds import Bounds
@@ -18,14 +18,14 @@ _MAX_OF_A_UNIT = 100  # "95 s", but "2 min"
 _CLOSE_BOUNDS_RATIO = 1.25  # bounds within this factor are shown as "about" their middle
 
 
-@per_incident
-def time_formatter(incident: Incident) -> TimeFormatter:
+@per_cluster
+def time_formatter(data: ClusterData) -> TimeFormatter:
     """Return a formatter that adds the date, unless the time and all cluster events are on the same day."""
-    first_us = next((event.time_us for event in cluster_events(incident) if event.time_us), None)
-    begin_us, end_us = incident.window_us
+    first_us = next((event.time_us for event in cluster_events(data) if event.time_us), None)
+    begin_us, end_us = data.window_us
     times_us = first_us and begin_us and max(first_us, begin_us), end_us  # a status can list older events
-    days = {instant(time_us).astimezone(incident.zone).date() for time_us in times_us if time_us}
-    return lambda time_us: TimeWord(time_us, dated=bool(days - {instant(time_us).astimezone(incident.zone).date()}))
+    days = {instant(time_us).astimezone(data.zone).date() for time_us in times_us if time_us}
+    return lambda time_us: TimeWord(time_us, dated=bool(days - {instant(time_us).astimezone(data.zone).date()}))
 
 
 def when_phrase(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:

@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import datetime
 
-    from ha_report.cluster.cluster_data import Incident
+    from ha_report.cluster.cluster_data import ClusterData
     from ha_report.cluster.model.core import Evidence
     from ha_report.results.finding import Finding
     from ha_report.results.placement_answers import ClusterAnswers
@@ -49,7 +49,7 @@ _INCIDENTS_BY_DEFAULT, _INCIDENTS_IN_FULL_VIEW = 5, 20
 
 
 def build_report(
-    incident: Incident,
+    data: ClusterData,
     findings: Sequence[Finding],
     *,
     version: str,
@@ -64,63 +64,63 @@ def build_report(
     from reports.content.incident_tabs import other_tabs, with_evidence_for_tabs  # noqa: PLC0415 - a terminal shows none
     from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
-    shown = with_evidence_for_tabs(incident, with_evidence(incident, _shown_findings(incident, findings, chosen)))
-    story_steps = with_change_steps(incident, fact_steps(incident))
-    report = _base_report(incident, shown, version, story_steps, chosen)
-    report.incidents = _entries(incident, findings, report, chosen, latest=None)
-    report.timeline = _focused_timeline(incident, report, for_terminal=False)
-    report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
-    report.events, report.placement_answers = event_table_of(incident), answers
+    shown = with_evidence_for_tabs(data, with_evidence(data, _shown_findings(data, findings, chosen)))
+    story_steps = with_change_steps(data, fact_steps(data))
+    report = _base_report(data, shown, version, story_steps, chosen)
+    report.incidents = _entries(data, findings, report, chosen, latest=None)
+    report.timeline = _focused_timeline(data, report, for_terminal=False)
+    report.quoted_rows, report.excerpt = _rows_and_excerpt(data, report)
+    report.events, report.placement_answers = event_table_of(data), answers
     report.placement = tuple(
-        Placement(run.resource, run.node, run.role, run.begin, run.end) for run in runs_in_window(incident)
+        Placement(run.resource, run.node, run.role, run.begin, run.end) for run in runs_in_window(data)
     )
-    report.downtime, report.facts = tuple(downtimes_in_window(incident)), facts_in_window(incident)
-    if has_hana(incident):
+    report.downtime, report.facts = tuple(downtimes_in_window(data)), facts_in_window(data)
+    if has_hana(data):
         from reports.content.hana_periods import hana_periods  # noqa: PLC0415 - only for HANA
 
-        report.hana_periods = tuple(hana_periods(incident))
-    report.settings, report.changes = settings_of(incident), changes_of(incident)
-    report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
-    report.older_failures = older_failures(incident, shown, report.verdict)
-    report.differences = tuple(differences_of(incident, shown))
-    report.kernel_lines = kernel_lines(incident, report.verdict.finding)
-    report.postmortem = postmortem_of(incident, report, story_steps)
-    report.tabs = () if chosen else other_tabs(incident, report, story_steps)
-    return in_original_lines(report, incident.line_maps)
+        report.hana_periods = tuple(hana_periods(data))
+    report.settings, report.changes = settings_of(data), changes_of(data)
+    report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in data.strangers)
+    report.older_failures = older_failures(data, shown, report.verdict)
+    report.differences = tuple(differences_of(data, shown))
+    report.kernel_lines = kernel_lines(data, report.verdict.finding)
+    report.postmortem = postmortem_of(data, report, story_steps)
+    report.tabs = () if chosen else other_tabs(data, report, story_steps)
+    return in_original_lines(report, data.line_maps)
 
 
 def build_for_terminal(
-    incident: Incident, findings: Sequence[Finding], *, version: str, chosen: Disruption | None = None
+    data: ClusterData, findings: Sequence[Finding], *, version: str, chosen: Disruption | None = None
 ) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
-    shown = with_evidence(incident, _shown_findings(incident, findings, chosen), most=_FINDINGS_IN_FULL_VIEW)
-    report = _base_report(incident, shown, version, with_change_steps(incident, fact_steps(incident)), chosen)
-    report.incidents = _entries(incident, findings, report, chosen, latest=_INCIDENTS_IN_FULL_VIEW)
-    report.timeline = _focused_timeline(incident, report, for_terminal=True)
+    shown = with_evidence(data, _shown_findings(data, findings, chosen), most=_FINDINGS_IN_FULL_VIEW)
+    report = _base_report(data, shown, version, with_change_steps(data, fact_steps(data)), chosen)
+    report.incidents = _entries(data, findings, report, chosen, latest=_INCIDENTS_IN_FULL_VIEW)
+    report.timeline = _focused_timeline(data, report, for_terminal=True)
     if not report.story:
-        _, report.excerpt = _rows_and_excerpt(incident, report)
-    return in_original_lines(report, incident.line_maps)
+        _, report.excerpt = _rows_and_excerpt(data, report)
+    return in_original_lines(report, data.line_maps)
 
 
 def build_without_timeline(
-    incident: Incident, findings: Sequence[Finding], *, version: str, chosen: Disruption | None = None
+    data: ClusterData, findings: Sequence[Finding], *, version: str, chosen: Disruption | None = None
 ) -> Report:
     """Return as much of the report as `show` prints by default."""
-    shown = with_evidence(incident, _shown_findings(incident, findings, chosen), most=1)
-    report = _base_report(incident, shown, version, with_change_steps(incident, fact_steps(incident)), chosen)
-    report.incidents = _entries(incident, findings, report, chosen, latest=_INCIDENTS_BY_DEFAULT)
-    return in_original_lines(report, incident.line_maps)
+    shown = with_evidence(data, _shown_findings(data, findings, chosen), most=1)
+    report = _base_report(data, shown, version, with_change_steps(data, fact_steps(data)), chosen)
+    report.incidents = _entries(data, findings, report, chosen, latest=_INCIDENTS_BY_DEFAULT)
+    return in_original_lines(report, data.line_maps)
 
 
-def _shown_findings(incident: Incident, findings: Sequence[Finding], chosen: Disruption | None) -> Sequence[Finding]:
-    return findings_in(incident, findings, chosen) if chosen else findings
+def _shown_findings(data: ClusterData, findings: Sequence[Finding], chosen: Disruption | None) -> Sequence[Finding]:
+    return findings_in(data, findings, chosen) if chosen else findings
 
 
 def _entries(
-    incident: Incident, findings: Sequence[Finding], report: Report, chosen: Disruption | None, *, latest: int | None
+    data: ClusterData, findings: Sequence[Finding], report: Report, chosen: Disruption | None, *, latest: int | None
 ) -> tuple[IncidentEntry, ...]:
     """Return the list of incidents.  A report on a chosen one lacks the findings of the others."""
-    entries = incident_entries(incident, findings, report.told, latest=latest)
+    entries = incident_entries(data, findings, report.told, latest=latest)
     if chosen is None:
         return entries
     positions = {}
@@ -129,41 +129,41 @@ def _entries(
     return tuple(entry._replace(finding=positions.get(entry.number)) for entry in entries)
 
 
-def _focused_timeline(incident: Incident, report: Report, *, for_terminal: bool) -> Timeline | None:
+def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) -> Timeline | None:
     """Return the timeline, focused on the time of the leading finding."""
     leading = report.verdict.finding
-    candidates = [leading] if leading else [entry for entry in report.findings if not is_outdated(incident, entry)]
+    candidates = [leading] if leading else [entry for entry in report.findings if not is_outdated(data, entry)]
     time = next((finding.time for finding in candidates if finding.time is not None), None)
-    return build_timeline(incident, report.node_names, time, for_terminal=for_terminal)
+    return build_timeline(data, report.node_names, time, for_terminal=for_terminal)
 
 
 def _base_report(
-    incident: Incident,
+    data: ClusterData,
     findings: Sequence[Finding],
     version: str,
     story_steps: Sequence[FactStep],
     chosen: Disruption | None,
 ) -> Report:
     """Return the part of the report that both the written files and the terminal need."""
-    summary = base_summary(incident, findings, version, chosen)
-    verdict, failure_groups = summary.verdict, group_failures(incident.failed_operations)
-    summary.proofs = proofs_of(incident, findings, verdict)
+    summary = base_summary(data, findings, version, chosen)
+    verdict, failure_groups = summary.verdict, group_failures(data.failed_operations)
+    summary.proofs = proofs_of(data, findings, verdict)
     return Report(
         **vars(summary),
-        sources=tuple(incident.sources),
-        nodes=tuple(incident.nodes),
-        resources=tuple(incident.resources),
-        fail_counts=tuple(incident.fail_counts),
-        failed_operations=tuple(incident.failed_operations),
+        sources=tuple(data.sources),
+        nodes=tuple(data.nodes),
+        resources=tuple(data.resources),
+        fail_counts=tuple(data.fail_counts),
+        failed_operations=tuple(data.failed_operations),
         failure_groups=failure_groups,
-        cards=node_cards(incident, failure_groups),
+        cards=node_cards(data, failure_groups),
         story=tuple(map(story_step, story_steps)),
-        inputs=tuple(incident.inputs),
-        notes=(*incident.notes, *notes_on_limits(incident)),
+        inputs=tuple(data.inputs),
+        notes=(*data.notes, *notes_on_limits(data)),
         timeline=None,
-        incident_count=len(disruptions_of(incident)),
+        incident_count=len(disruptions_of(data)),
         # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.
-        contexts=line_contexts(incident, _quoted_lines(summary)),
+        contexts=line_contexts(data, _quoted_lines(summary)),
         excerpt=Excerpt((), (), 0, ()),
     )
 
@@ -174,10 +174,10 @@ def _quoted_lines(summary: Summary) -> list[Evidence]:
     return [line for proof in proofs for line in (*proof.first, *proof.rest)]
 
 
-def _rows_and_excerpt(incident: Incident, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
+def _rows_and_excerpt(data: ClusterData, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
     """Return the extra event rows for changes and quoted lines, and the excerpt of all rows that is displayed."""
-    events = event_table_of(incident)
-    rows = (*change_rows(changes_of(incident)), *quoted_rows(_quoted_lines(report), report.contexts, events))
+    events = event_table_of(data)
+    rows = (*change_rows(changes_of(data)), *quoted_rows(_quoted_lines(report), report.contexts, events))
     proof = {Source(line.file, line.line) for line in report.proof(report.verdict.evidence).first}
     return rows, excerpt_of(events.with_rows(rows), failure_times(report), proof)
 

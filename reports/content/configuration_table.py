@@ -3,14 +3,14 @@
 from collections.abc import Iterable, Iterator
 from itertools import chain
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, properties_of
 from ha_report.cluster.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, VersionFacts
 from reports.content.report_data import ConfigurationRow
 from reports.text.formatting import operation_text
 
 
-def settings_of(incident: Incident) -> tuple[ConfigurationRow, ...]:
+def settings_of(data: ClusterData) -> tuple[ConfigurationRow, ...]:
     """Return each setting with its value from the latest file that has it, unless a later CIB shows that it was deleted.
 
     A resource that was deleted as a whole keeps its last settings, since findings may be about it.
@@ -18,7 +18,7 @@ def settings_of(incident: Incident) -> tuple[ConfigurationRow, ...]:
     latest: dict[tuple[str, str | None, str], ConfigurationRow] = {}
     known: set[str] = set()  # the resources of the later files
     has_later_cib = False
-    for configuration in configurations(incident):
+    for configuration in configurations(data):
         deleted = (resource for resource in configuration.resources if resource.id not in known)
         candidates = chain(*map(resource_settings, deleted)) if has_later_cib else settings_in(configuration)
         for setting in candidates:
@@ -26,7 +26,7 @@ def settings_of(incident: Incident) -> tuple[ConfigurationRow, ...]:
         known.update(resource.id for resource in configuration.resources)
         if configuration.source_format == "cib" and configuration.properties and configuration.is_whole:
             has_later_cib = True
-    properties = properties_of(incident)  # an earlier file may have one that was deleted since
+    properties = properties_of(data)  # an earlier file may have one that was deleted since
     current = (setting for setting in latest.values() if setting.kind != "property" or setting.name in properties)
     return tuple(sorted(current, key=table_sort_key))
 
@@ -89,19 +89,19 @@ def table_sort_key(setting: ConfigurationRow) -> tuple[int, str, int]:
     return 1, setting.subject, rank
 
 
-def versions_of(incident: Incident) -> list[tuple[str, str, str | None, str]]:
+def versions_of(data: ClusterData) -> list[tuple[str, str, str | None, str]]:
     """Return (name, version, node, origin) for all known software.
 
     The origin is "package" for an entry of a package list, and "program" for a version that the program reported.
     """
     versions: list[tuple[str, str, str | None, str]] = []
-    for entry in incident.facts:
+    for entry in data.facts:
         if isinstance(facts := entry.facts, VersionFacts):
             packages = dict(facts.packages) | {"distribution": facts.distribution, "kernel": facts.kernel}
             versions += [
                 (name, package.version, entry.node, "package") for name, package in packages.items() if package
             ]
     package_names = {row[0] for row in versions}
-    programs = {name.replace("_", "-"): version for name, version in incident.cluster.versions.items()}
+    programs = {name.replace("_", "-"): version for name, version in data.cluster.versions.items()}
     versions += [(name, version, None, "program") for name, version in programs.items() if name not in package_names]
     return list(dict.fromkeys(versions))

@@ -15,7 +15,7 @@ from itertools import count, groupby, islice, takewhile
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import has_time
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.model.timed_event import TimedEvent
@@ -57,12 +57,12 @@ class TimedLine(NamedTuple):
 class ContextReader:
     """Reads lines of the inputs again, with their times, until MAX_SCANNED_BYTES are read."""
 
-    def __init__(self, incident: Incident) -> None:
-        self._quotes = incident.quotes
-        self._inputs = {entry.path: entry for entry in incident.inputs}
+    def __init__(self, data: ClusterData) -> None:
+        self._quotes = data.quotes
+        self._inputs = {entry.path: entry for entry in data.inputs}
         self._bytes_left = MAX_SCANNED_BYTES
         self._events: dict[str, list[TimedEvent]] = defaultdict(list)  # those with a time, by file
-        for event in incident.event_rows:
+        for event in data.event_rows:
             if has_time(event):
                 self._events[event.file].append(event)
         # The events of a file: in file order, by line number, and in order of time.
@@ -200,10 +200,10 @@ def clock_difference(clock: int, other: int) -> int:
     return (clock - other + DAY_US // 2) % DAY_US - DAY_US // 2
 
 
-def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Evidence, LineContext]:
+def line_contexts(data: ClusterData, quoted: Iterable[Evidence]) -> dict[Evidence, LineContext]:
     """Return the context of each of the first quoted lines."""
-    first_quoted, reader = list(dict.fromkeys(quoted))[:MAX_QUOTED_LINES], ContextReader(incident)
-    first_quoted = [line for line in first_quoted if not _is_in_trace(incident, line)]
+    first_quoted, reader = list(dict.fromkeys(quoted))[:MAX_QUOTED_LINES], ContextReader(data)
+    first_quoted = [line for line in first_quoted if not _is_in_trace(data, line)]
     reader.read_ahead(range_around(line) for line in first_quoted if reader.events_in_file(line.file))
     neighbours = {line: reader.timed_lines(range_around(line), line.line) for line in first_quoted}
     other_ranges = {
@@ -219,11 +219,11 @@ def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Eviden
     return {line: context for line, context in contexts.items() if context.lines}
 
 
-def _is_in_trace(incident: Incident, line: Evidence) -> bool:
+def _is_in_trace(data: ClusterData, line: Evidence) -> bool:
     """Say whether a line is from a vendor's trace, whose other lines may hold business data."""
     if is_vendor_trace(line.file):
         return True
-    log = log_reader(incident).logs.get(line.file) if line.file.endswith(".txt") else None  # only these have sections
+    log = log_reader(data).logs.get(line.file) if line.file.endswith(".txt") else None  # only these have sections
     return log is not None and is_vendor_trace(log.open().section_at(line.line).origin)
 
 

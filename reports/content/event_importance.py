@@ -7,7 +7,7 @@ from operator import itemgetter
 from typing import Any
 
 from ha_report.cluster.changes.model import Change
-from ha_report.cluster.cluster_data import Incident, per_window
+from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.model.core import Event, Evidence, FailedOperation, Source
 from ha_report.times import SECOND, utc
 from reports.content.event_table import EventRow, EventTable
@@ -58,15 +58,15 @@ def event_table(columns: Any, failures: Iterable[FailedOperation] = ()) -> Event
 
 
 @per_window
-def event_table_of(incident: Incident) -> EventTable:
+def event_table_of(data: ClusterData) -> EventTable:
     """Return the events of an incident as a table."""
-    return event_table(event_columns_of(incident), incident.failed_operations)
+    return event_table(event_columns_of(data), data.failed_operations)
 
 
 @per_window
-def event_columns_of(incident: Incident) -> Any:
+def event_columns_of(data: ClusterData) -> Any:
     """Return the events of an incident by column."""
-    return by_column(incident.event_rows)
+    return by_column(data.event_rows)
 
 
 def by_column(events: Sequence[Event]) -> Any:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.times import utc
 from ha_report.vendors.hana_attributes import attribute_history
@@ -12,23 +12,23 @@ from reports.content.report_data import HanaPeriod
 _STATE_ATTRIBUTES = ("_roles", "_sync_state", "_srr_", "_mns_", "_srHook", "_srPoll_")
 
 
-def hana_periods(incident: Incident) -> Iterator[HanaPeriod]:
+def hana_periods(data: ClusterData) -> Iterator[HanaPeriod]:
     """Yield the periods of each database, in order of their beginning."""
     times = {END_OF_TIME}
-    for (_, name), values in attribute_history(incident).items():
+    for (_, name), values in attribute_history(data).items():
         if any(part in name for part in _STATE_ATTRIBUTES):
             times.update(value.time_us for value in values)
-    for database in hana_databases(incident):
-        yield from _periods_of(incident, database, sorted(times))
+    for database in hana_databases(data):
+        yield from _periods_of(data, database, sorted(times))
 
 
-def _periods_of(incident: Incident, database: HanaDatabase, times: list[int]) -> list[HanaPeriod]:
+def _periods_of(data: ClusterData, database: HanaDatabase, times: list[int]) -> list[HanaPeriod]:
     periods: list[HanaPeriod] = []
     open_indexes: dict[tuple[str, str | None, str | None], int] = {}
     for time_us in times:
         time = None if time_us == END_OF_TIME else utc(time_us)
         earlier, open_indexes = open_indexes, {}
-        for site in sites_at(incident, database, time_us):
+        for site in sites_at(data, database, time_us):
             sync = site.sync.text if site.sync else None
             state = site.node, site.role, sync
             if state in earlier:

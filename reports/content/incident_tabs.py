@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.evidence.gather import with_evidence
 from ha_report.incidents.all_incidents import disruptions_of
 from ha_report.incidents.story.model import FactStep
@@ -18,37 +18,37 @@ from reports.summary.told_incident import disruption_verdict, leading_finding
 MAX_TABS = 20  # the latest; `analyze --incident` reports on any other
 
 
-def with_evidence_for_tabs(incident: Incident, findings: Sequence[Finding]) -> list[Finding]:
+def with_evidence_for_tabs(data: ClusterData, findings: Sequence[Finding]) -> list[Finding]:
     """Return the findings, with evidence on each that leads a tab."""
-    by_number = findings_by_number(incident, findings)
-    leading = {id(leading_finding(by_number.get(each.number, ()))) for each in disruptions_of(incident)[-MAX_TABS:]}
+    by_number = findings_by_number(data, findings)
+    leading = {id(leading_finding(by_number.get(each.number, ()))) for each in disruptions_of(data)[-MAX_TABS:]}
 
     def completed(finding: Finding) -> Finding:
         claim = finding.claim._replace(repeats=tuple(map(completed, finding.claim.repeats)))
         if id(finding) in leading:
-            finding = with_evidence(incident, [finding])[0]
+            finding = with_evidence(data, [finding])[0]
         return finding._replace(claim=claim)
 
     return list(map(completed, findings))
 
 
-def other_tabs(incident: Incident, report: Report, story: Sequence[FactStep]) -> tuple[IncidentTab, ...]:
+def other_tabs(data: ClusterData, report: Report, story: Sequence[FactStep]) -> tuple[IncidentTab, ...]:
     """Return a tab for each incident in the logs besides the one that the report tells."""
-    by_number, tabs = findings_by_number(incident, report.findings), []
-    for disruption, entry in zip(disruptions_of(incident)[-MAX_TABS:], report.incidents[-MAX_TABS:], strict=True):
+    by_number, tabs = findings_by_number(data, report.findings), []
+    for disruption, entry in zip(disruptions_of(data)[-MAX_TABS:], report.incidents[-MAX_TABS:], strict=True):
         is_told = entry.number == report.told or report.incident_count == 1
-        if is_told or is_older_than_logs(incident, disruption.span[1]):
+        if is_told or is_older_than_logs(data, disruption.span[1]):
             continue
         findings = tuple(by_number.get(entry.number, ()))
-        verdict = disruption_verdict(incident, disruption, findings)
+        verdict = disruption_verdict(data, disruption, findings)
         if entry.end_us is None and verdict.finding in (None, report.verdict.finding):
             continue  # the first screen says all that is known of it
         tab = IncidentTab(
             entry=entry,
             verdict=verdict,
             findings=findings,
-            state_lines=state_lines_for(incident, report.state, verdict, disruption),
-            postmortem=postmortem_of(incident, replace(report, verdict=verdict, told=entry.number), story),
+            state_lines=state_lines_for(data, report.state, verdict, disruption),
+            postmortem=postmortem_of(data, replace(report, verdict=verdict, told=entry.number), story),
         )
         tabs.append(tab)
     return tuple(tabs)

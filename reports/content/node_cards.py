@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from operator import itemgetter
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, FailCount, NodeState, ResourceState, base_name
 from ha_report.cluster.time_order import latest_rows
 from ha_report.cluster.time_tolerances import ONE_GATHERING
@@ -34,55 +34,55 @@ class NodeCard(NamedTuple):
         return tuple(group for group in self.failures if group not in self.no_longer_listed)
 
 
-def node_names(incident: Incident) -> list[str]:
+def node_names(data: ClusterData) -> list[str]:
     """Return the nodes that a snapshot, a failure or a log names, node2 before node10.
 
     If a snapshot lists the nodes, the folder of a node counts only if it holds a log.
     """
     names = {
-        *(node.name for node in incident.nodes),
-        *(resource.node for resource in incident.resources),
-        *(failed.node for failed in incident.failed_operations),
-        *(entry.node for entry in incident.inputs if entry.events or not incident.nodes),
+        *(node.name for node in data.nodes),
+        *(resource.node for resource in data.resources),
+        *(failed.node for failed in data.failed_operations),
+        *(entry.node for entry in data.inputs if entry.events or not data.nodes),
     }
     return sorted(filter(None, names), key=natural_sort_key)
 
 
-def node_cards(incident: Incident, failure_groups: Sequence[FailureGroup]) -> tuple[NodeCard, ...]:
+def node_cards(data: ClusterData, failure_groups: Sequence[FailureGroup]) -> tuple[NodeCard, ...]:
     """Return a card for each node."""
-    node_states = {node.name: _with_final_state(incident, node) for node in incident.nodes}
-    status_files = last_status_files(incident)
+    node_states = {node.name: _with_final_state(data, node) for node in data.nodes}
+    status_files = last_status_files(data)
 
     def card(name: str) -> NodeCard:
         failures = tuple(group for group in failure_groups if group.first.node == name)
         unlisted = (group for group in failures if status_files.isdisjoint(line.file for line in group.sources))
         return NodeCard(
             node=node_states.get(name) or NodeState(name, None),
-            resources=tuple(resource for resource in incident.resources if resource.node == name and resource.runs),
+            resources=tuple(resource for resource in data.resources if resource.node == name and resource.runs),
             failures=failures,
-            fail_counts=tuple(count for count in incident.fail_counts if count.node == name),
+            fail_counts=tuple(count for count in data.fail_counts if count.node == name),
             from_snapshot=name in node_states,
             no_longer_listed=tuple(unlisted) if status_files else (),
         )
 
-    return tuple(map(card, node_names(incident)))
+    return tuple(map(card, node_names(data)))
 
 
-def _with_final_state(incident: Incident, node: NodeState) -> NodeState:
+def _with_final_state(data: ClusterData, node: NodeState) -> NodeState:
     """Return a node as the state lines count it: it may have joined or left while the files were gathered."""
-    state, is_up = node.lowercase_state, is_node_up(incident, node.name)
-    is_away = bool(current_away_periods(incident, node.name))
+    state, is_up = node.lowercase_state, is_node_up(data, node.name)
+    is_away = bool(current_away_periods(data, node.name))
     if "offline" in state and is_up and not is_away:
-        modes = ongoing_facts_of_nodes(incident, [node.name], FactKind.STANDBY, FactKind.MAINTENANCE)
+        modes = ongoing_facts_of_nodes(data, [node.name], FactKind.STANDBY, FactKind.MAINTENANCE)
         return node._replace(state=modes[-1].kind.value if modes else "online")
     if state.startswith(ACTIVE_NODE_STATES) and is_up is False and is_away:
         return node._replace(state="offline", roles=tuple(role for role in node.roles if role != "DC"))
     return node
 
 
-def last_status_files(incident: Incident) -> frozenset[str]:
+def last_status_files(data: ClusterData) -> frozenset[str]:
     """Return the outputs of crm_mon that show the last state: a bundle has several, of all nodes."""
-    statuses = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
+    statuses = [snapshot for snapshot in data.snapshots if snapshot.nodes and snapshot.format != "cib"]
     latest = latest_rows(statuses, ONE_GATHERING) or statuses
     return frozenset(snapshot.file for snapshot in latest)
 

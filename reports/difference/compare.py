@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal, NamedTuple
 
 from ha_report.cluster.changes.model import values_differ
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import RUNNING, ResourceState, base_name
 from ha_report.results.finding import Finding
 from ha_report.times import utc
@@ -176,7 +176,7 @@ class Side(NamedTuple):
     window: str
 
 
-class IncidentDiff(NamedTuple):
+class ClusterDiff(NamedTuple):
     """All differences between two incidents."""
 
     before: Side
@@ -212,8 +212,8 @@ class IncidentDiff(NamedTuple):
 
 
 def compare(
-    before: tuple[Incident, Sequence[Finding]], after: tuple[Incident, Sequence[Finding]], *, version: str
-) -> IncidentDiff:
+    before: tuple[ClusterData, Sequence[Finding]], after: tuple[ClusterData, Sequence[Finding]], *, version: str
+) -> ClusterDiff:
     """Return what differs between two incidents, each given with its findings."""
     first, second = before[0], after[0]
     parts = (
@@ -226,7 +226,7 @@ def compare(
         DiffSection(PLACEMENT, changed_values(placement_values(first), placement_values(second))),
     )
     old_findings = set(map(finding_key, before[1]))
-    return IncidentDiff(
+    return ClusterDiff(
         before=describe_side(first),
         after=describe_side(second),
         parts=tuple(section._replace(changes=worst_first(*section)) for section in parts if section.changes),
@@ -235,10 +235,10 @@ def compare(
     )
 
 
-def describe_side(incident: Incident) -> Side:
+def describe_side(data: ClusterData) -> Side:
     """Return source, cluster and time of an incident."""
-    begin, end = incident.window_us
-    return Side(", ".join(incident.sources), incident.cluster.name, window_text((utc(begin), utc(end))))
+    begin, end = data.window_us
+    return Side(", ".join(data.sources), data.cluster.name, window_text((utc(begin), utc(end))))
 
 
 def changed_values(before: Values, after: Values) -> tuple[ChangedValue, ...]:
@@ -273,19 +273,19 @@ def changed_findings(before: Sequence[Finding], after: Sequence[Finding]) -> tup
     )
 
 
-def failure_values(incident: Incident) -> Values:
+def failure_values(data: ClusterData) -> Values:
     """Return how often each operation failed with which result."""
     counts: Counter[tuple[str, str]] = Counter()
-    for failed in incident.failed_operations:
+    for failed in data.failed_operations:
         result = f"{operation_text(failed.operation, failed.interval_ms)}: {result_text(failed)}"
         counts[f"{failed.resource} on {failed.node or 'an unknown node'}", result] += 1
     return {key: count_text(number, "time") for key, number in counts.items()}
 
 
-def version_values(incident: Incident) -> Values:
+def version_values(data: ClusterData) -> Values:
     """Return the version of each package, with the nodes where they differ."""
     nodes: dict[str, dict[str, list[str | None]]] = defaultdict(lambda: defaultdict(list))
-    for name, version, node, _ in versions_of(incident):
+    for name, version, node, _ in versions_of(data):
         nodes[name][version].append(node)
     return {(name, "version"): version_text(by_version) for name, by_version in sorted(nodes.items())}
 
@@ -300,31 +300,30 @@ def version_text(nodes_by_version: Mapping[str, Sequence[str | None]]) -> str:
     )
 
 
-def configuration_values(incident: Incident) -> Values:
+def configuration_values(data: ClusterData) -> Values:
     """Return the configuration."""
     return {
-        (setting.subject or "cluster", f"{setting.kind} {setting.name}"): setting.value
-        for setting in settings_of(incident)
+        (setting.subject or "cluster", f"{setting.kind} {setting.name}"): setting.value for setting in settings_of(data)
     }
 
 
-def cluster_and_node_values(incident: Incident) -> Values:
+def cluster_and_node_values(data: ClusterData) -> Values:
     """Return name, stack, DC and quorum of the cluster, and the state of its nodes."""
-    cluster = incident.cluster
+    cluster = data.cluster
     quorum = {True: "yes", False: "no", None: None}[cluster.quorum]
     facts = {"name": cluster.name, "stack": cluster.stack, "DC": cluster.dc, "quorum": quorum}
     values = {("cluster", name): value for name, value in facts.items() if value is not None}
-    return values | {(node.name, "state"): node.state or UNKNOWN_STATE for node in incident.nodes}
+    return values | {(node.name, "state"): node.state or UNKNOWN_STATE for node in data.nodes}
 
 
-def resource_values(incident: Incident) -> Values:
+def resource_values(data: ClusterData) -> Values:
     """Return state and agent of each resource, and its fail counts."""
     instances: dict[str, list[ResourceState]] = defaultdict(list)
-    for resource in incident.resources:
+    for resource in data.resources:
         instances[base_name(resource.id)].append(resource)
     values = {(name, "state"): ", ".join(sorted(state_words(states))) for name, states in instances.items()}
     values |= {(name, "agent"): states[0].agent for name, states in instances.items() if states[0].agent}
-    values |= {(count.resource, f"{FAIL_COUNT} on {count.node}"): count.value for count in incident.fail_counts}
+    values |= {(count.resource, f"{FAIL_COUNT} on {count.node}"): count.value for count in data.fail_counts}
     return dict(sorted(values.items()))
 
 
@@ -339,10 +338,10 @@ def state_words(instances: Sequence[ResourceState]) -> set[str]:
     return words
 
 
-def placement_values(incident: Incident) -> Values:
+def placement_values(data: ClusterData) -> Values:
     """Return where each resource ran last."""
     nodes: dict[str, set[str]] = defaultdict(set)
-    for resource in incident.resources:
+    for resource in data.resources:
         running_on = nodes[base_name(resource.id)]  # stays empty for a resource that runs nowhere
         if resource.node and resource.role in RUNNING:
             running_on.add(resource.node)

@@ -7,7 +7,7 @@ import json
 import textwrap
 from collections.abc import Iterator
 
-from reports.difference.compare import CHANGED, GONE, NEW, ChangedValue, DiffSection, IncidentDiff
+from reports.difference.compare import CHANGED, GONE, NEW, ChangedValue, ClusterDiff, DiffSection
 from reports.markdown.escaping import code, code_in_cell, escaped, row
 from reports.text.control_characters import encodable, one_line
 
@@ -17,7 +17,7 @@ COLOURS = {"worse": "31", "better": "32"}
 STYLES = ("page.css", "cards.css", "tables.css", "difference.css", "print.css")
 
 
-def lines(difference: IncidentDiff, *, colour: bool) -> Iterator[str]:
+def lines(difference: ClusterDiff, *, colour: bool) -> Iterator[str]:
     """Yield the lines to print."""
     yield from wrapped(difference.headline, "")
     if difference.headline != difference.sentence:
@@ -56,7 +56,7 @@ def wrapped(text: str, prefix: str) -> list[str]:
     return textwrap.wrap(one_line(text), WIDTH, initial_indent=prefix, subsequent_indent=" " * len(prefix) + "  ")
 
 
-def markdown(difference: IncidentDiff) -> str:
+def markdown(difference: ClusterDiff) -> str:
     """Return the differences as Markdown, to paste into a bug tracker."""
     output = [f"## {escaped(difference.headline)}", ""]
     if difference.headline != difference.sentence:
@@ -84,7 +84,7 @@ def change_entry(part: DiffSection, change: ChangedValue) -> dict[str, str | Non
     return {"kind": change.kind, **change._asdict(), "direction": part.direction(change)}
 
 
-def as_json(difference: IncidentDiff) -> str:
+def as_json(difference: ClusterDiff) -> str:
     """Return the differences as JSON."""
     document = {
         "schema": "ha-report-diff/1",
@@ -101,7 +101,7 @@ def as_json(difference: IncidentDiff) -> str:
     return json.dumps(document, ensure_ascii=True, indent=1) + "\n"
 
 
-def render(difference: IncidentDiff) -> str:
+def render(difference: ClusterDiff) -> str:
     """Return the differences as one self-contained page."""
     from reports.html.environment import environment, render_page  # noqa: PLC0415 - loads Jinja
 

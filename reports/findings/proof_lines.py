@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_at
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.files.safe_regex import lazy_compile
@@ -32,11 +32,11 @@ _BLOCKING_SETTING = lazy_compile(
 _IDENTIFYING_ATTRIBUTES = ("id", "name", "rsc", "node", "uname")  # attributes that only say what a line is about
 
 
-def proofs_of(incident: Incident, findings: Sequence[Finding], verdict: Verdict) -> dict[tuple[Evidence, ...], Proof]:
+def proofs_of(data: ClusterData, findings: Sequence[Finding], verdict: Verdict) -> dict[tuple[Evidence, ...], Proof]:
     """Return the proof of each finding and of the verdict, keyed by its evidence."""
     evidence = [verdict.evidence, *(finding.evidence for finding in findings)]
-    events = events_at(incident, {Source(line.file, line.line) for lines in evidence for line in lines})
-    failures = incident.failed_operations
+    events = events_at(data, {Source(line.file, line.line) for lines in evidence for line in lines})
+    failures = data.failed_operations
     reasons = {source: failed.exit_reason for failed in failures if failed.exit_reason for source in failed.sources}
     ids = {finding.symptom for finding in findings} - {None}
     symptoms_by_id = {}

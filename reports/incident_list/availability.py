@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, Window
+from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds
@@ -24,26 +24,24 @@ class ServiceAvailability(NamedTuple):
     percent: tuple[float | None, float]  # the least, if known, and the most; planned downtime does not count
 
 
-def covered_period(incident: Incident, asked: Window) -> tuple[int, int] | None:
+def covered_period(data: ClusterData, asked: Window) -> tuple[int, int] | None:
     """Return the part of `asked` from the first line of the logs to the end of the files; None without logs."""
-    begins = [entry.first_time_us for entry in incident.inputs if entry.is_log and entry.first_time_us]
-    first_us, last_us = incident.window_us
+    begins = [entry.first_time_us for entry in data.inputs if entry.is_log and entry.first_time_us]
+    first_us, last_us = data.window_us
     if not begins or first_us is None or last_us is None:
         return None
     begin_us, end_us = max(min(begins), asked.begin_us or first_us), min(last_us, asked.end_us or last_us)
     return (begin_us, end_us) if begin_us < end_us else None
 
 
-def availability_of(incident: Incident, period: tuple[int, int]) -> list[ServiceAvailability]:
+def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceAvailability]:
     """Return the totals of all services in a period, the least available first.  Raises ImportError without pandas."""
-    names, length_us = [service.name for service in services_of(incident)], period[1] - period[0]
-    planned = _totals(planned_work_of(incident), names, period)
-    unmeasured = Counter(
-        name for each in disruptions_of(incident) for name in services_without_downtime(incident, each)
-    )
-    unmonitored = _services_in_maintenance(incident, period)
+    names, length_us = [service.name for service in services_of(data)], period[1] - period[0]
+    planned = _totals(planned_work_of(data), names, period)
+    unmeasured = Counter(name for each in disruptions_of(data) for name in services_without_downtime(data, each))
+    unmonitored = _services_in_maintenance(data, period)
     rows = []
-    for name, (count, least_us, most_us) in _totals(disruptions_of(incident), names, period).items():
+    for name, (count, least_us, most_us) in _totals(disruptions_of(data), names, period).items():
         if unmeasured[name]:
             downtime, least_percent = Bounds(least_us, None), None
         else:
@@ -61,14 +59,14 @@ def availability_of(incident: Incident, period: tuple[int, int]) -> list[Service
     return rows
 
 
-def _services_in_maintenance(incident: Incident, period: tuple[int, int]) -> set[str]:
+def _services_in_maintenance(data: ClusterData, period: tuple[int, int]) -> set[str]:
     """Return the services that somebody may have stopped by hand while the cluster did not monitor them."""
     names = set()
-    for maintenance in facts_during(incident, period, FactKind.MAINTENANCE):
+    for maintenance in facts_during(data, period, FactKind.MAINTENANCE):
         if maintenance.node is None:
-            return {service.name for service in services_of(incident)}
-        for run in facts_during(incident, maintenance.span, FactKind.RAN):
-            if run.node == maintenance.node and (service := service_of(incident, str(run.resource))):
+            return {service.name for service in services_of(data)}
+        for run in facts_during(data, maintenance.span, FactKind.RAN):
+            if run.node == maintenance.node and (service := service_of(data, str(run.resource))):
                 names.add(service.name)
     return names
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import FactKind
@@ -24,10 +24,10 @@ MAX_COURSES = 100  # only the latest incidents are split into phases, and the on
 
 
 def incident_entries(
-    incident: Incident, findings: Sequence[Finding], told: int | None = None, *, latest: int | None = None
+    data: ClusterData, findings: Sequence[Finding], told: int | None = None, *, latest: int | None = None
 ) -> tuple[IncidentEntry, ...]:
     """Return all incidents; with `latest`, only number `told` and, without their courses, so many of the last."""
-    disruptions, by_number = disruptions_of(incident), findings_by_number(incident, findings)
+    disruptions, by_number = disruptions_of(data), findings_by_number(data, findings)
     positions = {
         id(each): position for position, finding in enumerate(findings) for each in (finding, *finding.claim.repeats)
     }
@@ -39,28 +39,28 @@ def incident_entries(
         if finding := leading_finding(by_number.get(disruption.number, ())):
             initial = initial_finding(disruption, finding, by_number[disruption.number])
             titled = initial or finding
-            entry = _entry(incident, disruption, titled.title, positions.get(id(finding)))
+            entry = _entry(data, disruption, titled.title, positions.get(id(finding)))
             entry = entry._replace(proof=titled.evidence)
             if setback := setback_finding(disruption, titled, by_number[disruption.number]):
                 entry = entry._replace(setback=setback.title, proof=(*titled.evidence, *setback.evidence))
         else:
-            entry = _entry(incident, disruption, opening_statement(incident, disruption).text, None)
+            entry = _entry(data, disruption, opening_statement(data, disruption).text, None)
         if is_told or (latest is None and age < MAX_COURSES):
-            entry = _with_course(incident, disruption, entry)
+            entry = _with_course(data, disruption, entry)
         if is_told:
-            entry = entry._replace(other_courses=other_courses_of(incident, disruption))
+            entry = entry._replace(other_courses=other_courses_of(data, disruption))
         entries.append(entry)
     return tuple(reversed(entries))
 
 
-def planned_entries(incident: Incident) -> tuple[IncidentEntry, ...]:
+def planned_entries(data: ClusterData) -> tuple[IncidentEntry, ...]:
     """Return the planned work."""
-    return tuple(_entry(incident, work, _request_text(incident, work), None) for work in planned_work_of(incident))
+    return tuple(_entry(data, work, _request_text(data, work), None) for work in planned_work_of(data))
 
 
-def _entry(incident: Incident, disruption: Disruption, title: str, finding: int | None) -> IncidentEntry:
+def _entry(data: ClusterData, disruption: Disruption, title: str, finding: int | None) -> IncidentEntry:
     main, downtimes, so_far = disruption.main_outage, disruption.downtimes, None
-    downtimes |= dict.fromkeys(services_without_downtime(incident, disruption), Bounds())
+    downtimes |= dict.fromkeys(services_without_downtime(data, disruption), Bounds())
     if main and main.end is None:
         so_far = disruption.downtime_so_far(main.service)
     return IncidentEntry(
@@ -69,7 +69,7 @@ def _entry(incident: Incident, disruption: Disruption, title: str, finding: int 
         end_us=disruption.end_us,
         lasts=disruption.lasts,
         downtimes=tuple(sorted(downtimes.items(), key=lambda pair: not main or pair[0] != main.service)),
-        response=Phrase.joined(_responses(incident, disruption), ", "),
+        response=Phrase.joined(_responses(data, disruption), ", "),
         full_title=title,
         finding=finding,
         facts=ids_of(disruption.facts),
@@ -78,23 +78,23 @@ def _entry(incident: Incident, disruption: Disruption, title: str, finding: int 
     )
 
 
-def _with_course(incident: Incident, disruption: Disruption, entry: IncidentEntry) -> IncidentEntry:
-    course = course_of(incident, disruption)
-    response = Phrase.joined(_responses(incident, disruption, was_stranded=bool(course.obstacles)), ", ")
+def _with_course(data: ClusterData, disruption: Disruption, entry: IncidentEntry) -> IncidentEntry:
+    course = course_of(data, disruption)
+    response = Phrase.joined(_responses(data, disruption, was_stranded=bool(course.obstacles)), ", ")
     return entry._replace(course=course, response=response)
 
 
-def _request_text(incident: Incident, work: Disruption) -> str:
+def _request_text(data: ClusterData, work: Disruption) -> str:
     request = work.request
     if request is None:
-        return opening_statement(incident, work).text
+        return opening_statement(data, work).text
     is_return = request.end != request.begin and request not in work.facts
     if is_return and (ending := describe_end([request], None)):
         return ending.text
-    return describe_start(incident, [change_at(incident, request.time_us) or request], None).text
+    return describe_start(data, [change_at(data, request.time_us) or request], None).text
 
 
-def _responses(incident: Incident, disruption: Disruption, *, was_stranded: bool = False) -> Iterator[str]:
+def _responses(data: ClusterData, disruption: Disruption, *, was_stranded: bool = False) -> Iterator[str]:
     """Yield in a few words whom the cluster fenced, and where it brought the main service back."""
     fenced = [str(fact.node) for fact in disruption.troubles if fact.kind is FactKind.FENCED]
     unfenced = [str(fact.node) for fact in disruption.troubles if fact.kind is FactKind.FENCING_FAILED]
@@ -109,7 +109,7 @@ def _responses(incident: Incident, disruption: Disruption, *, was_stranded: bool
         return
     last = max(outage.facts, key=lambda fact: (fact.kind is FactKind.NOT_PROMOTED, fact.span[1]))
     kind = FactKind.PROMOTED if last.kind is FactKind.NOT_PROMOTED else FactKind.RAN
-    runs = facts_during(incident, (last.span[1], last.span[1]), kind)
+    runs = facts_during(data, (last.span[1], last.span[1]), kind)
     node = next((run.node for run in runs if run.resource == last.resource and run.begin == last.end), None)
     if node is None:
         return

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.changes.model import TICKET
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.time_order import known_times
 from ha_report.facts.all_facts import facts_during
@@ -61,12 +61,12 @@ _GLOSSARY = {
 }
 
 
-def postmortem_of(incident: Incident, report: Report, story: Sequence[FactStep]) -> Postmortem:
+def postmortem_of(data: ClusterData, report: Report, story: Sequence[FactStep]) -> Postmortem:
     """Return the postmortem of the incident that the headline of the report is about."""
-    scope = PostmortemScope(incident, report)
+    scope = PostmortemScope(data, report)
     if report.verdict.severity != "error" and not (report.state.has_trouble or scope.finding):
         summary = paragraph([as_sentence(report.verdict.sentence), *_as_of_sentence(scope)])
-        return Postmortem(_title(scope, None), ((Phrase("Summary"), without_user_names(incident, summary)),))
+        return Postmortem(_title(scope, None), ((Phrase("Summary"), without_user_names(data, summary)),))
     steps = relevant_steps(scope, story)
     sections = {
         Phrase("Summary"): (*paragraph(_summary_sentences(scope)), *paragraph(_as_of_sentence(scope))),
@@ -77,7 +77,7 @@ def postmortem_of(incident: Incident, report: Report, story: Sequence[FactStep])
         Phrase("What remains"): bullets(_remaining_problems(scope, steps)),
     }
     nonempty_sections = tuple(
-        (heading, without_user_names(incident, blocks)) for heading, blocks in sections.items() if blocks
+        (heading, without_user_names(data, blocks)) for heading, blocks in sections.items() if blocks
     )
     return Postmortem(_title(scope, scope.onset_us), nonempty_sections)
 
@@ -114,7 +114,7 @@ def _recovery_statement(scope: PostmortemScope) -> Statement | None:
     if scope.course.obstacles:
         return statement_of(Phrase("For a time, no server was allowed to take over"), main.facts)
     span = order_of(main.facts[0]), max(fact.span[1] for fact in main.facts)
-    actions = facts_during(scope.incident, span, FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCING_CONFIRMED)
+    actions = facts_during(scope.data, span, FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCING_CONFIRMED)
     if actions or scope.of_kind(FactKind.FENCING_FAILED) or PhaseKind.UNKNOWN in dict(scope.course.phases):
         return None
     return statement_of(Phrase("The cluster brought it up automatically"), main.facts)
@@ -128,12 +128,12 @@ def _first_trouble_statement(scope: PostmortemScope) -> Statement | None:
     ]
     if not (troubles := unplanned or outages or scope.of_kind(FactKind.ABSENT)):
         return None
-    first, clock = troubles[0], time_formatter(scope.incident)
+    first, clock = troubles[0], time_formatter(scope.data)
     failure = FactKind.FAILED, first.resource, first.detail, first.how
     repeats = [fact for fact in troubles if (fact.kind, fact.resource, fact.detail, fact.how) == failure]
     if len(repeats) > 1:
         return describe_recurrence(repeats, clock)
-    return describe_start(scope.incident, group_similar(troubles)[0], clock)
+    return describe_start(scope.data, group_similar(troubles)[0], clock)
 
 
 def _as_of_sentence(scope: PostmortemScope) -> Iterator[str]:
@@ -154,7 +154,7 @@ def _timeline_blocks(scope: PostmortemScope, steps: Sequence[FactStep]) -> Itera
     """Yield the table of the main steps, and what its terms mean."""
     if not steps:
         return
-    clock = time_formatter(scope.incident)
+    clock = time_formatter(scope.data)
     shown = [steps[number] for number in sorted(important_step_indexes([*map(story_step, steps)], MAX_LINES))]
     rows = ((clock(step.time_us), step.statement.sentence) for step in shown if step.time_us)
     yield PostmortemBlock(
@@ -170,19 +170,17 @@ def _timeline_blocks(scope: PostmortemScope, steps: Sequence[FactStep]) -> Itera
 
 def _remaining_problems(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[str | Statement]:
     """Yield what is still wrong when the files end; bans are listed only for services that are running."""
-    incident, finding = scope.incident, scope.origin or scope.finding
+    data, finding = scope.data, scope.origin or scope.finding
     is_over = scope.disruption is not None and scope.disruption.end_us is not None
     troubles = [] if is_over else list(scope.lasting_outages())
     running = scope.resources - {fact.resource for fact in troubles}
     bans = [fact for fact in scope.of_kind(FactKind.BANNED) if fact.lasts and fact.resource in running]
-    holds = ongoing_facts_of_services(incident, sorted(scope.resources), FactKind.HELD)
+    holds = ongoing_facts_of_services(data, sorted(scope.resources), FactKind.HELD)
     certain = [fact for fact in troubles if fact.kind is not FactKind.UNSEEN]
-    links = facts_at_end(incident, FactKind.LINK_DOWN)
-    if facts_at_end(incident, FactKind.ABSENT, FactKind.SPLIT):
+    links = facts_at_end(data, FactKind.LINK_DOWN)
+    if facts_at_end(data, FactKind.ABSENT, FactKind.SPLIT):
         links = []
-    yield from describe_facts(
-        incident, [*certain, *holds, *bans, *links, *facts_at_end(incident, *_UNRESOLVED_KINDS)], None
-    )
+    yield from describe_facts(data, [*certain, *holds, *bans, *links, *facts_at_end(data, *_UNRESOLVED_KINDS)], None)
     yield from _lost_redundancy(scope)
     last_us = max((fact.span[1] for fact in scope.of_kind(FactKind.FAILED)), default=scope.onset_us)
     change_times = known_times(step for step in steps if step.facts[0].kind is FactKind.CHANGED)
@@ -194,6 +192,6 @@ def _remaining_problems(scope: PostmortemScope, steps: Sequence[FactStep]) -> It
 def _lost_redundancy(scope: PostmortemScope) -> Iterator[Statement]:
     """Yield the services of the incident that run, but with fewer copies than they should."""
     for clone in scope.report.state.degraded:
-        members = primitives_in(scope.incident, clone.name)
+        members = primitives_in(scope.data, clone.name)
         if facts := [fact for fact in scope.facts if fact.resource in members]:
             yield statement_of(Phrase("{service} runs on fewer servers than it should", service=clone.name), facts[-1:])

@@ -36,9 +36,7 @@ def interruption_statement(scope: PostmortemScope) -> Statement | None:
     main = scope.disruption.main_outage if scope.disruption else None
     if scope.disruption is None or main is None or main not in outages(scope):
         return None
-    whole = [
-        with_planned_stop(scope.incident, each) for each in scope.disruption.outages if each.service == main.service
-    ]
+    whole = [with_planned_stop(scope.data, each) for each in scope.disruption.outages if each.service == main.service]
     length = including_planned_stop(for_length(total_length(each.elapsed for each in whole)), whole)
     if main.end is None:
         text = Phrase("The outage has lasted {length} and is not over", length=length) if length else _NOT_OVER
@@ -47,15 +45,15 @@ def interruption_statement(scope: PostmortemScope) -> Statement | None:
     elif length:
         text = Phrase("Service was interrupted {length}", length=length)
     else:
-        text = Phrase("Service became available {when|}", when=when_phrase(main.end, time_formatter(scope.incident)))
+        text = Phrase("Service became available {when|}", when=when_phrase(main.end, time_formatter(scope.data)))
     return statement_of(text, main.facts)
 
 
 def _hit_only_replicas(scope: PostmortemScope) -> bool:
     """Say whether nothing was down but enqueue replicas, which serve no clients, and what belongs to them."""
     replicas = set()
-    for central, replica in enqueue_replicas(scope.incident).items():
-        service = service_of(scope.incident, replica)
+    for central, replica in enqueue_replicas(scope.data).items():
+        service = service_of(scope.data, replica)
         if service and central not in service.resources:
             replicas.add(service.name)
     return all(outage.service in replicas for outage in outages(scope))
@@ -65,7 +63,7 @@ def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
     """Yield how long each service was down, then what else affected one."""
     proven = outages(scope)
     for service_outages in grouped(proven, lambda outage: (outage.service, outage.end is None)).values():
-        whole = [with_planned_stop(scope.incident, outage) for outage in service_outages]
+        whole = [with_planned_stop(scope.data, outage) for outage in service_outages]
         yield _downtime_statement(scope, whole)
         if whole[0].includes_planned_stop:
             yield _planned_stop_statement(scope, whole[0], service_outages[0])
@@ -73,11 +71,11 @@ def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
     possible_outages = {fact.resource: fact for fact in scope.of_kind(*OUTAGES) if fact.resource not in down}
     unintended = (fact for fact in possible_outages.values() if fact.how not in INTENDED_DOWNTIME)
     others = [*scope.of_kind(FactKind.RAN_TWICE), *unintended]
-    yield from describe_facts(scope.incident, others, time_formatter(scope.incident))
+    yield from describe_facts(scope.data, others, time_formatter(scope.data))
 
 
 def _planned_stop_statement(scope: PostmortemScope, whole: ServiceOutage, unplanned: ServiceOutage) -> Statement:
-    clock = time_formatter(scope.incident)
+    clock = time_formatter(scope.data)
     text = Phrase(
         "{service} was stopped as planned at {stopped}; the downtime from {enabled} on, when it was told to start, was unplanned",
         service=whole.service,
@@ -95,12 +93,12 @@ def _downtime_statement(scope: PostmortemScope, service_outages: Sequence[Servic
         number=1,
         nodes=(),
         length=for_length(total_length(outage.length for outage in service_outages)),
-        since=since_phrase(last.begin, time_formatter(scope.incident)),
+        since=since_phrase(last.begin, time_formatter(scope.data)),
     )
     is_dated = last.end or slots.length or slots.since
     text = describe_total_downtime(slots) if is_dated else Phrase("{service} is out of service", service=last.service)
     if last.end and last.end.latest_us and slots.length:
-        text = Phrase("{what}, until {time}", what=text, time=time_formatter(scope.incident)(last.end.latest_us))
+        text = Phrase("{what}, until {time}", what=text, time=time_formatter(scope.data)(last.end.latest_us))
     return statement_of(text, [fact for outage in service_outages for fact in outage.facts])
 
 
@@ -111,7 +109,7 @@ def range_explanation(scope: PostmortemScope) -> Iterator[str]:
         return
     first_us, last_us = main.begin
     if first_us and last_us and main.elapsed.latest_us and last_us - first_us > APPROXIMATE_TIME:
-        clock = time_formatter(scope.incident)
+        clock = time_formatter(scope.data)
         yield Phrase(
             "The cluster's own records show only that the outage began between {earliest} and {latest}.",
             earliest=clock(first_us),
@@ -121,24 +119,23 @@ def range_explanation(scope: PostmortemScope) -> Iterator[str]:
 
 def running_services(scope: PostmortemScope) -> list[Fact]:
     """Return the RAN facts of the services that are still running when the files end."""
-    runs = facts_of(scope.incident, FactKind.RAN)
-    return [run for run in runs if run.lasts and run.resource and is_user_service(scope.incident, run.resource)]
+    runs = facts_of(scope.data, FactKind.RAN)
+    return [run for run in runs if run.lasts and run.resource and is_user_service(scope.data, run.resource)]
 
 
 def is_uninterrupted(scope: PostmortemScope) -> bool:
     """Return whether logs and status together show that the services ran throughout."""
-    incident, state, finding = scope.incident, scope.report.state, scope.finding
+    data, state, finding = scope.data, scope.report.state, scope.finding
     has_status_and_logs = (
-        state.has_status and running_services(scope) and not state.resources_unknown and has_logs(incident)
+        state.has_status and running_services(scope) and not state.resources_unknown and has_logs(data)
     )
     kinds = (*OUTAGES, FactKind.FAILED, FactKind.SPLIT, FactKind.NO_QUORUM)
-    troubles = facts_during(incident, (scope.onset_us or 0, scope.end_us), *kinds)
+    troubles = facts_during(data, (scope.onset_us or 0, scope.end_us), *kinds)
     has_service_trouble = any(
-        (fact.resource is None or is_user_service(incident, fact.resource)) and fact.how != "disabled"
-        for fact in troubles
+        (fact.resource is None or is_user_service(data, fact.resource)) and fact.how != "disabled" for fact in troubles
     )
     has_service_error = (
-        finding and finding.severity == "error" and finding.resource and is_user_service(incident, finding.resource)
+        finding and finding.severity == "error" and finding.resource and is_user_service(data, finding.resource)
     )
     lacks_quorum = scope.report.cluster.quorum is False
     return bool(has_status_and_logs) and not (

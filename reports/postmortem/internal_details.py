@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable
 
 from ha_report.cluster.changes.all_changes import changes_of
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.files.safe_regex import lazy_compile
@@ -14,10 +14,10 @@ _SYSTEM_ACCOUNTS = {"root", "hacluster"}  # programs use them, too
 _SOURCE_LOCATION = lazy_compile(r"^[\w./-]{1,200}\.c:\d+: (?:error:[0-9A-F]{8}:)?")
 
 
-def without_user_names(incident: Incident, blocks: Iterable[PostmortemBlock]) -> tuple[PostmortemBlock, ...]:
+def without_user_names(data: ClusterData, blocks: Iterable[PostmortemBlock]) -> tuple[PostmortemBlock, ...]:
     """Return `blocks` with personal user names replaced by "an administrator"."""
-    accounts = {change.user for change in changes_of(incident) if change.user}
-    accounts |= {entry.user for node in known_nodes(incident) for entry in system_of(incident, node).sudo_commands}
+    accounts = {change.user for change in changes_of(data) if change.user}
+    accounts |= {entry.user for node in known_nodes(data) for entry in system_of(data, node).sudo_commands}
     accounts -= _SYSTEM_ACCOUNTS
     return tuple(
         block._replace(

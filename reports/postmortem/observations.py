@@ -60,7 +60,7 @@ def _last_action(scope: PostmortemScope, finding: Finding) -> list[Clue]:
         return []
     if not any(fact.detail == "start" and fact.id in finding.claim.facts for fact in scope.disruption.troubles):
         return []
-    ends = (each.span[1] for each in disruptions_of(scope.incident))
+    ends = (each.span[1] for each in disruptions_of(scope.data))
     since_us = max((end_us for end_us in ends if end_us < scope.disruption.span[0]), default=0)
     done = (clue for clue in finding.observed.done if clue.time and microseconds(clue.time) > since_us)
     return sorted(done, key=lambda clue: (clue.is_minor, clue.rank))[:1]
@@ -71,7 +71,7 @@ def _blocks(scope: PostmortemScope, clues: Iterable[Clue]) -> Iterator[Postmorte
         (microseconds(clue.time), _text(clue)) for clue in clues if clue.time and len(clue.text) <= _LONGEST_CLUE
     )
     if timed:
-        clock = time_formatter(scope.incident)
+        clock = time_formatter(scope.data)
         yield from paragraph([Phrase("The records also show the following, which may be related:")])
         yield from bullets(Phrase("{what} ({time}).", what=text, time=clock(time_us)) for time_us, text in timed)
 

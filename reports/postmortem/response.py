@@ -65,7 +65,7 @@ def _done_by_cluster(scope: PostmortemScope, steps: Sequence[FactStep]) -> Itera
         if step.facts[0].kind in (FactKind.FENCED, FactKind.FENCING_FAILED):
             yield step.statement
         elif final and has_recovered and step.kind in ("started", "restarted", "moved", "promoted"):
-            yield arrival_statement(scope.incident, final)
+            yield arrival_statement(scope.data, final)
     main = scope.disruption.main_outage if scope.disruption else None
     if main and main.end is None and scope.course.obstacles:
         yield statement_of(
@@ -78,7 +78,7 @@ def _done_by_people(scope: PostmortemScope, steps: Sequence[FactStep]) -> list[S
     actions = [step for step in steps if step.facts[0].kind in _DONE_BY_PEOPLE]
     done = [_with_time(scope, step) for step in actions]
     if ending := scope.course.ended_by:
-        repair = fact_with_id(scope.incident, ending.facts[0])
+        repair = fact_with_id(scope.data, ending.facts[0])
         position = next((index for index, step in enumerate(actions) if _tells(step, repair)), len(done))
         text = Phrase("{what}, which let the service start again", what=ending.text)
         done[position : position + 1] = [ending._replace(text=text)]
@@ -96,4 +96,4 @@ def _with_time(scope: PostmortemScope, step: FactStep) -> Statement:
     """Return what a step says, with its time unless it sums up several actions."""
     if len(step.facts) > 1:
         return step.statement
-    return describe_start(scope.incident, step.facts, time_formatter(scope.incident))
+    return describe_start(scope.data, step.facts, time_formatter(scope.data))

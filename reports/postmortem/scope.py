@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
@@ -33,7 +33,7 @@ _TROUBLE_KINDS = (
 class PostmortemScope:
     """The incident of the headline."""
 
-    incident: Incident
+    data: ClusterData
     report: Report
 
     @property
@@ -64,7 +64,7 @@ class PostmortemScope:
         """The incident; None if the headline is about none."""
         if not self.report.told:
             return None
-        return disruptions_of(self.incident)[self.report.told - 1]
+        return disruptions_of(self.data)[self.report.told - 1]
 
     @property
     def course(self) -> RecoveryCourse:
@@ -83,16 +83,16 @@ class PostmortemScope:
     def facts(self) -> list[Fact]:
         """The facts of the incident with the bans and holds that followed; without one, those that the headline explains."""
         if self.disruption is None:
-            facts = with_effects(self.incident, self._explained_facts())
+            facts = with_effects(self.data, self._explained_facts())
         else:
             ids = {fact.id for fact in self.disruption.facts}
-            holds = facts_during(self.incident, self.disruption.span, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY)
+            holds = facts_during(self.data, self.disruption.span, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY)
             following = (fact for fact in holds if fact.follows in ids and fact.id not in ids)
             facts = sorted([*self.disruption.facts, *following], key=order_of)
         relevant = (
             fact
             for fact in facts
-            if fact.kind is FactKind.FAILED or not fact.resource or is_user_service(self.incident, fact.resource)
+            if fact.kind is FactKind.FAILED or not fact.resource or is_user_service(self.data, fact.resource)
         )
         return [fact for fact in relevant if not self._is_intended_stop(fact)]
 
@@ -101,7 +101,7 @@ class PostmortemScope:
         return (
             fact.kind is FactKind.DOWN
             and fact.lasts
-            and any(fact.resource in primitives_in(self.incident, name) for name in stopped)
+            and any(fact.resource in primitives_in(self.data, name) for name in stopped)
         )
 
     @cached_property
@@ -115,24 +115,24 @@ class PostmortemScope:
         if not proof and not self.parts(Aspect.CHANGED):
             proof = list(finding.evidence)
         lines = {(line.file, line.line) for line in proof}
-        return [fact for fact in facts_of(self.incident, FactKind.CHANGED) if not lines.isdisjoint(fact.sources[:1])]
+        return [fact for fact in facts_of(self.data, FactKind.CHANGED) if not lines.isdisjoint(fact.sources[:1])]
 
     def _explained_facts(self) -> Iterator[Fact]:
         """Yield the facts that the findings claim; if a finding claims none, the failures and outages at its time."""
         for finding in filter(None, (self.finding, self.origin)):
-            yield from (fact_with_id(self.incident, fact_id) for fact_id in finding.claim.facts)
+            yield from (fact_with_id(self.data, fact_id) for fact_id in finding.claim.facts)
             if finding.time and not finding.claim.facts:
                 time_us = microseconds(finding.time)
-                yield from facts_during(self.incident, (time_us, time_us + NEW_MEMBERSHIP), *_TROUBLE_KINDS)
+                yield from facts_during(self.data, (time_us, time_us + NEW_MEMBERSHIP), *_TROUBLE_KINDS)
         if self.finding is None:
-            yield from facts_of(self.incident, FactKind.FAILED)
+            yield from facts_of(self.data, FactKind.FAILED)
 
     def lasting_outages(self) -> Iterator[Fact]:
         """Yield all that is down when the files end, also from an earlier incident."""
         for outage in self.report.state.outages:
-            for name in primitives_in(self.incident, outage.name):
+            for name in primitives_in(self.data, outage.name):
                 yield from (
-                    fact for fact in facts_of_resource(self.incident, name, *OUTAGES, FactKind.RAN_TWICE) if fact.lasts
+                    fact for fact in facts_of_resource(self.data, name, *OUTAGES, FactKind.RAN_TWICE) if fact.lasts
                 )
 
     def of_kind(self, *kinds: FactKind) -> list[Fact]:
@@ -157,7 +157,7 @@ class PostmortemScope:
         end_us = max((fact.span[1] for fact in self.facts), default=END_OF_TIME)
         if self.disruption is None:
             return end_us
-        later = (each.span[0] for each in disruptions_of(self.incident)[self.disruption.number :])
+        later = (each.span[0] for each in disruptions_of(self.data)[self.disruption.number :])
         return min(end_us, next((begin_us for begin_us in later if begin_us > self.disruption.span[1]), END_OF_TIME))
 
     def covers(self, time_us: int | None) -> bool:

@@ -46,7 +46,7 @@ def relevant_steps(scope: PostmortemScope, story: Sequence[FactStep]) -> list[Fa
     relevant_ids |= {step.facts[0].id for step in shown if step.facts[0].how == COMMAND}
     relevant_ids |= {fact_id for obstacle in scope.course.obstacles for fact_id in obstacle.facts}
     for failure in scope.of_kind(FactKind.FAILED):
-        relevant_ids |= {fact.id for fact in facts_following(scope.incident, failure, FactKind.CLEANED_UP)[:1]}
+        relevant_ids |= {fact.id for fact in facts_following(scope.data, failure, FactKind.CLEANED_UP)[:1]}
     id_of = attrgetter("id")
     chosen = [step for step in shown if relevant_ids.intersection(map(id_of, step.facts)) or _is_related(scope, step)]
     steps = [_reword_failed_retry(scope, step) for step in chosen if not _is_incomplete_rejoin(scope, step)]
@@ -75,8 +75,7 @@ def _missing_cause_steps(scope: PostmortemScope, steps: Sequence[FactStep]) -> l
     covered_ids = {fact.id for step in steps for fact in step.facts}
     missing = (fact for fact in scope.causing_changes if fact.id not in covered_ids)
     return [
-        FactStep(fact.time_us, fact.kind.value, (fact,), describe_start(scope.incident, [fact], None))
-        for fact in missing
+        FactStep(fact.time_us, fact.kind.value, (fact,), describe_start(scope.data, [fact], None)) for fact in missing
     ]
 
 
@@ -104,7 +103,7 @@ def _trigger_steps(scope: PostmortemScope, story: Sequence[FactStep]) -> list[Fa
         requests = (step for step in requests if _is_in_scope(scope, step.facts[0]))
         triggers += [step for step in requests if onset_us - _time_of(step) <= BRIEF_OUTAGE][-1:]
     if any(outage.lasts for outage in scope.of_kind(FactKind.DOWN)):
-        standby_times = {fact.time_us for fact in facts_at_end(scope.incident, FactKind.STANDBY)}
+        standby_times = {fact.time_us for fact in facts_at_end(scope.data, FactKind.STANDBY)}
         triggers += [step for step in changes if step.time_us in standby_times]
     return triggers
 
@@ -122,7 +121,7 @@ def _repair_fact_ids(scope: PostmortemScope) -> set[str]:
     end_us = max((fact.span[1] for fact in scope.of_kind(*OUTAGES) if not fact.lasts), default=0)
     return {
         fact.id
-        for change, fact in change_facts(scope.incident).items()
+        for change, fact in change_facts(scope.data).items()
         if change.kind in NODE_KINDS
         and change.effect != CHANGED
         and scope.covers(change.time_us)
@@ -134,5 +133,5 @@ def _is_in_scope(scope: PostmortemScope, fact: Fact) -> bool:
     if fact.kind is FactKind.CHANGED and fact.how in NODE_KINDS:
         return False
     if fact.resource:
-        return not scope.resources.isdisjoint(primitives_in(scope.incident, fact.resource))
+        return not scope.resources.isdisjoint(primitives_in(scope.data, fact.resource))
     return fact.kind is FactKind.CHANGED or fact.kind in _CLUSTER_WIDE_KINDS

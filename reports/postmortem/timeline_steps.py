@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import group_of
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import TRANSFERS
@@ -24,7 +24,7 @@ def condensed(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[Fac
         is_repeat = len({fact.resource for fact in step.facts}) < len(step.facts)
         if step.facts[0].kind in TRANSFERS and step.facts[0].how != "found" and not is_repeat:
             time_us = max(filter(None, (displayed_time(fact).time_us for fact in step.facts)), default=step.time_us)
-            yield step._replace(time_us=time_us, statement=arrival_statement(scope.incident, step.facts))
+            yield step._replace(time_us=time_us, statement=arrival_statement(scope.data, step.facts))
         elif not _is_implied(scope, step):
             yield step
 
@@ -33,15 +33,15 @@ def _is_failed_start(fact: Fact) -> bool:
     return fact.kind is FactKind.FAILED and fact.detail == "start"
 
 
-def arrival_statement(incident: Incident, facts: Sequence[Fact]) -> Statement:
+def arrival_statement(data: ClusterData, facts: Sequence[Fact]) -> Statement:
     """Say where resources started; a group that did so as a whole stands for its members."""
     names, renamed = {fact.resource for fact in facts}, []
     for fact in facts:
         name = fact.resource
-        if name and (group := group_of(incident, name)) and names.issuperset(group.children):
+        if name and (group := group_of(data, name)) and names.issuperset(group.children):
             name = group.id
         renamed.append(fact._replace(resource=name, follows=None))
-    return describe_start(incident, renamed, None)
+    return describe_start(data, renamed, None)
 
 
 def _is_implied(scope: PostmortemScope, step: FactStep) -> bool:
@@ -49,7 +49,7 @@ def _is_implied(scope: PostmortemScope, step: FactStep) -> bool:
     first = step.facts[0]
     if step.time_us is None or not (first.kind is FactKind.DOWN or step.kind in ("stopped", "demoted")):
         return False
-    for fact in facts_during(scope.incident, (step.time_us, step.time_us), FactKind.ABSENT, FactKind.FAILED):
+    for fact in facts_during(scope.data, (step.time_us, step.time_us), FactKind.ABSENT, FactKind.FAILED):
         if fact.node != first.node:
             continue
         if fact.kind is FactKind.ABSENT:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import FailedOperation, base_name
 from ha_report.history.last_state import is_down_now, resource_location
 from ha_report.history.service_state import ServiceState, down_resources
@@ -22,7 +22,7 @@ from reports.summary.told_incident import disruption_verdict, told_disruption
 
 
 def build_summary(
-    incident: Incident,
+    data: ClusterData,
     findings: Sequence[Finding],
     *,
     version: str,
@@ -34,72 +34,72 @@ def build_summary(
     If `quotes` is false, the evidence lines are not put in display order.
     """
     if chosen:
-        findings = findings_in(incident, findings, chosen)
-    summary = base_summary(incident, findings, version, chosen)
+        findings = findings_in(data, findings, chosen)
+    summary = base_summary(data, findings, version, chosen)
     if quotes:
         from reports.findings.proof_lines import proofs_of  # noqa: PLC0415 - a plugin quotes no line
 
-        summary.proofs = proofs_of(incident, findings, summary.verdict)
-    return in_original_lines(summary, incident.line_maps)
+        summary.proofs = proofs_of(data, findings, summary.verdict)
+    return in_original_lines(summary, data.line_maps)
 
 
 def base_summary(
-    incident: Incident, findings: Sequence[Finding], version: str, chosen: Disruption | None = None
+    data: ClusterData, findings: Sequence[Finding], version: str, chosen: Disruption | None = None
 ) -> Summary:
     """Return the summary without proofs; its line numbers are not yet mapped back to the original files."""
-    begin, end = incident.window_us
-    window, state = (utc(begin), utc(end)), present_state(incident)
+    begin, end = data.window_us
+    window, state = (utc(begin), utc(end)), present_state(data)
     if chosen:
-        verdict = disruption_verdict(incident, chosen, findings)
+        verdict = disruption_verdict(data, chosen, findings)
     else:
-        verdict = verdict_of(incident, findings, group_failures(incident.failed_operations), state)
-    told = chosen or told_disruption(incident, verdict)
+        verdict = verdict_of(data, findings, group_failures(data.failed_operations), state)
+    told = chosen or told_disruption(data, verdict)
     return Summary(
         version=version,
-        zone=incident.zone,
+        zone=data.zone,
         window=window,
-        state_lines=state_lines_for(incident, state, verdict, told),
+        state_lines=state_lines_for(data, state, verdict, told),
         state=state,
         verdict=verdict,
-        cluster=incident.cluster,
-        node_names=frozenset(node_names(incident)),
+        cluster=data.cluster,
+        node_names=frozenset(node_names(data)),
         findings=tuple(findings),
         proofs={},
         told=told.number if told else None,
-        risk_lines=remaining_risk_lines(incident, state),
+        risk_lines=remaining_risk_lines(data, state),
         other_causes=other_causes(findings, verdict),
-        running_by_resource=_running_by_resource(incident),
+        running_by_resource=_running_by_resource(data),
     )
 
 
 def state_lines_for(
-    incident: Incident, state: ServiceState, verdict: Verdict, told: Disruption | None
+    data: ClusterData, state: ServiceState, verdict: Verdict, told: Disruption | None
 ) -> tuple[StateLine, ...]:
     """Return the lines above a headline."""
     answer = state_lines_of(
-        incident,
+        data,
         state,
-        has_failures=bool(incident.failed_operations or verdict.finding or told),
+        has_failures=bool(data.failed_operations or verdict.finding or told),
         is_healthy=verdict.is_healthy,
-        is_sure=not runs_where_it_failed(incident, verdict),
-        has_logs=has_logs(incident),
+        is_sure=not runs_where_it_failed(data, verdict),
+        has_logs=has_logs(data),
         told=told,
         has_reminder=verdict.reminder is not None,
     )
-    return *answer, *(StateLine("source", None, caveat) for caveat in incident.caveats)
+    return *answer, *(StateLine("source", None, caveat) for caveat in data.caveats)
 
 
-def _running_by_resource(incident: Incident) -> tuple[tuple[str, bool], ...]:
-    names = {base_name(instance.id) for instance in incident.resources} | down_resources(incident)
-    return tuple((name, not is_down) for name in sorted(names) if (is_down := is_down_now(incident, name)) is not None)
+def _running_by_resource(data: ClusterData) -> tuple[tuple[str, bool], ...]:
+    names = {base_name(instance.id) for instance in data.resources} | down_resources(data)
+    return tuple((name, not is_down) for name in sorted(names) if (is_down := is_down_now(data, name)) is not None)
 
 
-def runs_where_it_failed(incident: Incident, verdict: Verdict) -> bool:
+def runs_where_it_failed(data: ClusterData, verdict: Verdict) -> bool:
     """Return whether the resource of the leading error is running on the node where it failed, with the trouble not over."""
     finding = verdict.finding
     if finding is None or finding.severity != "error" or finding.resource is None or finding.claim.over_us:
         return False
-    return finding.node in resource_location(incident, finding.resource).running
+    return finding.node in resource_location(data, finding.resource).running
 
 
 def group_failures(failed_operations: Iterable[FailedOperation]) -> tuple[FailureGroup, ...]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of, states_of
 from ha_report.history.last_state import resource_location
 from ha_report.translation import Phrase
@@ -10,16 +10,16 @@ from ha_report.vendors.hana_replication import PRIMARY, HanaSite, active_primary
 from reports.summary.summary_data import StateLine
 
 
-def takeover_lines(incident: Incident, without_replica: Collection[str]) -> dict[str, StateLine]:
+def takeover_lines(data: ClusterData, without_replica: Collection[str]) -> dict[str, StateLine]:
     """Return a line for the resource of each database with a primary, if the state of its other site is known."""
     lines = {}
-    for database in hana_databases(incident):
-        primary, resource = active_primary(incident, database), str(database.resource)
-        others = [site for site in sites_at(incident, database) if site != primary]
+    for database in hana_databases(data):
+        primary, resource = active_primary(data, database), str(database.resource)
+        others = [site for site in sites_at(data, database) if site != primary]
         if primary is None or len(others) != 1:
             continue
         site, sid = others[0], database.sid.upper()
-        if obstacle := _obstacle(incident, resource, site):
+        if obstacle := _obstacle(data, resource, site):
             lines[resource] = StateLine("doubtful", Phrase("HANA {sid} cannot fail over", sid=sid), obstacle)
         elif site.is_in_sync and site.runs and resource not in without_replica:
             text = Phrase("running on {node}, in sync (SOK)", node=site.node)
@@ -27,16 +27,16 @@ def takeover_lines(incident: Incident, without_replica: Collection[str]) -> dict
     return lines
 
 
-def _obstacle(incident: Incident, resource: str, site: HanaSite) -> str | None:
+def _obstacle(data: ClusterData, resource: str, site: HanaSite) -> str | None:
     if site.role == PRIMARY and site.runs is False:
         return Phrase("{node} is not registered as a secondary", node=site.node)
-    if site.runs is False or site.node not in resource_location(incident, resource).running:
+    if site.runs is False or site.node not in resource_location(data, resource).running:
         return Phrase("no secondary is running on {node}", node=site.node)
     if site.is_out_of_sync:
         return Phrase("{node} is out of sync (SFAIL)", node=site.node)
-    preference = (parameters_of(incident, resource) or {}).get("PREFER_SITE_TAKEOVER", "")
+    preference = (parameters_of(data, resource) or {}).get("PREFER_SITE_TAKEOVER", "")
     if preference.lower() == "never":
         return Phrase("PREFER_SITE_TAKEOVER={value} forbids a takeover", value=preference)
-    if any(row.managed is False for row in states_of(incident, resource)):
+    if any(row.managed is False for row in states_of(data, resource)):
         return Phrase("the cluster is not managing it")
     return None

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.nodes.drbd_status import devices_in_sync
@@ -32,36 +32,34 @@ NO_CLUSTER = ("No cluster data found in {count} file", "No cluster data found in
 
 
 def no_failure_verdict(
-    incident: Incident, findings: Sequence[Finding], state: ServiceState, problems: Sequence[str]
+    data: ClusterData, findings: Sequence[Finding], state: ServiceState, problems: Sequence[str]
 ) -> Verdict:
     """Return the verdict that no failure was found; `problems` are sentences on signs of trouble nonetheless."""
-    files_read = [entry for entry in incident.inputs if not entry.skipped]
+    files_read = [entry for entry in data.inputs if not entry.skipped]
     if not problems and is_healthy(state, findings):
-        return healthy_verdict(incident, findings, files_read, state)
-    has_cluster_data = incident.event_rows or any(
-        snapshot.nodes or snapshot.resources for snapshot in incident.snapshots
-    )
+        return healthy_verdict(data, findings, files_read, state)
+    has_cluster_data = data.event_rows or any(snapshot.nodes or snapshot.resources for snapshot in data.snapshots)
     templates = NO_FAILURE if has_cluster_data else NO_CLUSTER
     sentence = Phrase.counted(*templates, len(files_read))
     if not has_cluster_data and any(
-        configuration.resources or configuration.nodes for configuration in configurations(incident)
+        configuration.resources or configuration.nodes for configuration in configurations(data)
     ):
         sentence = Phrase("The files show the configuration, but not what runs; `ha-report audit` checks it")
-    if not has_cluster_data and not findings and (devices := devices_in_sync(incident)):
+    if not has_cluster_data and not findings and (devices := devices_in_sync(data)):
         sentence = Phrase(
             "DRBD is connected and up to date ({devices}); the files do not show the state of the cluster",
             devices=list_text(devices),
         )
     if not files_read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
-    severities = _severity_counts(incident)
+    severities = _severity_counts(data)
     has_warning = any(finding.severity == "warning" for finding in findings)
     is_doubtful = not has_cluster_data or problems or severities["error"] or has_warning
     cause = Phrase.joined(
         [
             *problems,
-            *disabled_sentences(incident),
-            *coverage_sentences(incident, files_read),
+            *disabled_sentences(data),
+            *coverage_sentences(data, files_read),
             *log_problem_sentences(severities),
             *finding_count_sentences(findings),
             COVERAGE_CAVEAT,
@@ -71,10 +69,10 @@ def no_failure_verdict(
     return Verdict(sentence, severity, None, cause, None)
 
 
-def _severity_counts(incident: Incident) -> Counter[str]:
+def _severity_counts(data: ClusterData) -> Counter[str]:
     from reports.content.event_importance import event_table_of  # noqa: PLC0415 - the short outputs need no events for other headlines
 
-    return Counter(event_table_of(incident).severity)
+    return Counter(event_table_of(data).severity)
 
 
 def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
@@ -88,10 +86,10 @@ def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
 
 
 def healthy_verdict(
-    incident: Incident, findings: Sequence[Finding], files_read: Sequence[InputFile], state: ServiceState
+    data: ClusterData, findings: Sequence[Finding], files_read: Sequence[InputFile], state: ServiceState
 ) -> Verdict:
     """Return how many nodes and resources are up, then what an administrator changed, such as a node in standby."""
-    counts = Phrase.joined([part.full_text for part in count_lines(incident, state) if part.label is None], ", ")
+    counts = Phrase.joined([part.full_text for part in count_lines(data, state) if part.label is None], ", ")
     changes = [
         finding for finding in findings if not finding.claim.is_about_future and finding.claim.topic != Topic.OLD_RECORD
     ]
@@ -101,28 +99,26 @@ def healthy_verdict(
                 Phrase("{title}. {cause}", title=finding.title, cause=_short_explanation(finding))
                 for finding in changes[:1]
             ),
-            *disabled_sentences(incident),
-            *coverage_sentences(incident, files_read),
+            *disabled_sentences(data),
+            *coverage_sentences(data, files_read),
         ]
     )
-    sentence = _healthy_sentence(incident, findings, counts)
+    sentence = _healthy_sentence(data, findings, counts)
     held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
     standby_findings = (finding for finding in held if finding.node in state.members.standby)
     service_findings = (
-        finding
-        for finding in held
-        if finding.resource and not history_of(incident).disabled_or_removed(finding.resource)
+        finding for finding in held if finding.resource and not history_of(data).disabled_or_removed(finding.resource)
     )
     reminder = next(chain(standby_findings, service_findings), None)
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
 
 
-def _healthy_sentence(incident: Incident, findings: Sequence[Finding], counts: str) -> str:
+def _healthy_sentence(data: ClusterData, findings: Sequence[Finding], counts: str) -> str:
     if any(finding.claim.topic == Topic.OLD_RECORD and finding.claim.over_us for finding in findings):
         return counts  # a probe failed, and was repaired
-    if facts_of(incident, FactKind.FENCING_FAILED):
+    if facts_of(data, FactKind.FENCING_FAILED):
         return counts
-    if has_logs(incident):
+    if has_logs(data):
         return Phrase("{counts}; nothing failed in this period", counts=counts)
     return Phrase("{counts}; no failure is listed, but no log for this period was read", counts=counts)
 
@@ -139,59 +135,57 @@ def _short_explanation(finding: Finding) -> str:
     return Phrase.joined([*causes, *effects[-1:]])
 
 
-def has_logs(incident: Incident) -> bool:
+def has_logs(data: ClusterData) -> bool:
     """Return whether a cluster log covers any of the period; a status alone omits failures that were cleaned up."""
-    return any(entry.logs(*incident.window_us) for entry in incident.inputs)
+    return any(entry.logs(*data.window_us) for entry in data.inputs)
 
 
-def coverage_sentences(incident: Incident, files_read: Sequence[InputFile]) -> Iterator[str]:
+def coverage_sentences(data: ClusterData, files_read: Sequence[InputFile]) -> Iterator[str]:
     """Yield which nodes and times the files cover, which shows how far "no failure" can be trusted."""
-    begin, end = incident.window_us
+    begin, end = data.window_us
     names = {entry.node for entry in files_read if entry.node}
-    nodes = sorted(names & {node.name for node in incident.nodes} or names)  # not the name of an archive
-    if not incident.event_rows and any(entry.is_log and entry.first_time_us for entry in files_read):
+    nodes = sorted(names & {node.name for node in data.nodes} or names)  # not the name of an archive
+    if not data.event_rows and any(entry.is_log and entry.first_time_us for entry in files_read):
         yield Phrase("The logs contain no message that ha-report knows.")
-    elif not incident.event_rows:
+    elif not data.event_rows:
         yield Phrase("The files contain no cluster messages.")
     elif end is not None:
-        window = window_text((local(begin, incident.zone), local(end, incident.zone)))
+        window = window_text((local(begin, data.zone), local(end, data.zone)))
         if nodes:
             yield Phrase("The files of {nodes} cover {window}.", nodes=list_text(nodes), window=window)
         else:
             yield Phrase("The files cover {window}.", window=window)
 
 
-def snapshot_problem_sentences(incident: Incident) -> Iterator[str]:
+def snapshot_problem_sentences(data: ClusterData) -> Iterator[str]:
     """Yield the nodes and resources that a snapshot shows in trouble, though it lists no failed operation."""
-    down = [
-        Phrase("{node} was {state}", node=node.name, state=node.state) for node in incident.nodes if node.is_offline
-    ]
+    down = [Phrase("{node} was {state}", node=node.name, state=node.state) for node in data.nodes if node.is_offline]
     stuck = []
-    for resource in incident.resources:
+    for resource in data.resources:
         if resource.blocked:
             stuck.append(Phrase("{resource} was blocked", resource=resource.id))
         elif resource.failed:
             stuck.append(Phrase("{resource} was marked as failed", resource=resource.id))
-    missing, _ = down_and_disabled_resources(incident)
+    missing, _ = down_and_disabled_resources(data)
     nowhere = [Phrase("{resource} was not running", resource=name) for name in missing]
     if down or stuck or nowhere:
         yield Phrase("In the snapshot, {states}.", states=list_text([*down, *stuck, *nowhere]))
 
 
-def fail_count_sentences(incident: Incident, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:
+def fail_count_sentences(data: ClusterData, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:
     """Yield a sentence on the fail counts, except those of the (resource, node) pairs in `explained`."""
     counts = [
         Phrase("{resource} {count} on {node}", resource=count.resource, count=count.value, node=count.node)
-        for count in incident.fail_counts
+        for count in data.fail_counts
         if count.value != "0" and (count.resource, count.node) not in explained
     ]
     if counts:
         yield Phrase("Fail counts show failures that are not in these files: {counts}.", counts=list_text(counts))
 
 
-def disabled_sentences(incident: Incident) -> Iterator[str]:
+def disabled_sentences(data: ClusterData) -> Iterator[str]:
     """Yield the resources that are stopped on purpose."""
-    _, disabled = down_and_disabled_resources(incident)
+    _, disabled = down_and_disabled_resources(data)
     if disabled:
         yield Phrase("Disabled by target-role, which is not a failure: {resources}.", resources=list_text(disabled))
 
@@ -219,8 +213,8 @@ def finding_count_sentences(findings: Sequence[Finding]) -> Iterator[str]:
         )
 
 
-def down_and_disabled_resources(incident: Incident) -> tuple[list[str], list[str]]:
+def down_and_disabled_resources(data: ClusterData) -> tuple[list[str], list[str]]:
     """Return the resources that run nowhere: first those that should run, then those that are disabled."""
-    stopped = [name for name in stopped_everywhere(incident) if name not in stopped_as_configured(incident)]
-    disabled = [name for name in stopped if history_of(incident).disabled_or_removed(name)]
+    stopped = [name for name in stopped_everywhere(data) if name not in stopped_as_configured(data)]
+    disabled = [name for name in stopped if history_of(data).disabled_or_removed(name)]
     return [name for name in stopped if name not in disabled], disabled

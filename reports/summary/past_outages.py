@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import FactKind, order_of
 from ha_report.incidents.all_incidents import disruptions_of, planned_work_of
@@ -16,21 +16,21 @@ from reports.summary.summary_data import StateLine
 from reports.text.formatting import list_text
 
 
-def recovered_lines(incident: Incident, told: Disruption | None, *, is_healthy: bool) -> Iterator[StateLine]:
+def recovered_lines(data: ClusterData, told: Disruption | None, *, is_healthy: bool) -> Iterator[StateLine]:
     """Yield the past outages of the incident that the report tells; without one, those of the whole period."""
     if told:
-        yield from _lines(incident, Phrase("Was down"), [told])
+        yield from _lines(data, Phrase("Was down"), [told])
         return
     label = Phrase("Interrupted") if is_healthy else Phrase("Was down")
-    yield from _lines(incident, label, disruptions_of(incident))
-    yield from _lines(incident, Phrase("Interrupted on request"), planned_work_of(incident))
+    yield from _lines(data, label, disruptions_of(data))
+    yield from _lines(data, Phrase("Interrupted on request"), planned_work_of(data))
 
 
-def _lines(incident: Incident, label: str, disruptions: Sequence[Disruption]) -> Iterator[StateLine]:
-    outages = [with_planned_stop(incident, outage) for disruption in disruptions for outage in disruption.outages]
+def _lines(data: ClusterData, label: str, disruptions: Sequence[Disruption]) -> Iterator[StateLine]:
+    outages = [with_planned_stop(data, outage) for disruption in disruptions for outage in disruption.outages]
     still_down = {outage.service for outage in outages if outage.end is None}
     if past := [outage for outage in outages if outage.service not in still_down and _is_proven(outage)]:
-        yield StateLine("plain", label, _text(incident, past), ids_of(fact for each in past for fact in each.facts))
+        yield StateLine("plain", label, _text(data, past), ids_of(fact for each in past for fact in each.facts))
 
 
 def _is_proven(outage: ServiceOutage) -> bool:
@@ -38,11 +38,11 @@ def _is_proven(outage: ServiceOutage) -> bool:
     return any(fact.kind is not FactKind.UNSEEN and (fact.node or not fact.follows) for fact in outage.facts)
 
 
-def _text(incident: Incident, outages: Sequence[ServiceOutage]) -> str:
+def _text(data: ClusterData, outages: Sequence[ServiceOutage]) -> str:
     """Return services with the length and time of their longest outage."""
     longest = max(outages, key=lambda outage: likely_length_us(outage.length))
     names = list(dict.fromkeys(outage.service for outage in (longest, *outages)))
-    time = time_formatter(incident)(longest.begin.latest_us or order_of(longest.facts[0]))  # it was surely down then
+    time = time_formatter(data)(longest.begin.latest_us or order_of(longest.facts[0]))  # it was surely down then
     words = {
         "names": list_text(names),
         "length": including_planned_stop(for_length(longest.length), [longest]),

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
     group_of,
     is_user_service,
@@ -24,15 +24,15 @@ from reports.text.formatting import list_text
 MAX_OTHER_CAUSES = 2
 
 
-def remaining_risk_lines(incident: Incident, state: ServiceState) -> tuple[StateLine, ...]:
+def remaining_risk_lines(data: ClusterData, state: ServiceState) -> tuple[StateLine, ...]:
     """Return which services still run in a cluster with trouble, and which further failure it would not survive."""
     if not state.has_status or state.members.is_split:
         return ()
     return (
-        *_still_running_lines(incident, state),
-        *_fencing_risk_lines(incident, state),
-        *_replica_risk_lines(incident),
-        *_quorum_risk_lines(incident),
+        *_still_running_lines(data, state),
+        *_fencing_risk_lines(data, state),
+        *_replica_risk_lines(data),
+        *_quorum_risk_lines(data),
     )
 
 
@@ -47,11 +47,11 @@ def other_causes(findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding
     return tuple(causes[:MAX_OTHER_CAUSES])
 
 
-def _promoted_resources(incident: Incident) -> list[str]:
-    return sorted({base_name(row.id) for row in incident.resources if row.role in PROMOTED and not row.failed})
+def _promoted_resources(data: ClusterData) -> list[str]:
+    return sorted({base_name(row.id) for row in data.resources if row.role in PROMOTED and not row.failed})
 
 
-def _still_running_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def _still_running_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     """Yield the services that are fully running; plain clones are left out, as they mostly support the others."""
     if (
         not state.has_trouble
@@ -60,22 +60,22 @@ def _still_running_lines(incident: Incident, state: ServiceState) -> Iterator[St
     ):
         return
     affected = {name for outage in state.outages for name in (outage.name, outage.group)}
-    left_out = impaired_resources(incident) | (multi_node_resources(incident) - {*_promoted_resources(incident)})
+    left_out = impaired_resources(data) | (multi_node_resources(data) - {*_promoted_resources(data)})
     left_out |= {service.name for service in state.flapping}
-    names = dict.fromkeys(base_name(row.id) for row in incident.resources)
-    running = (name for name in names if name not in left_out and resource_location(incident, name).running)
+    names = dict.fromkeys(base_name(row.id) for row in data.resources)
+    running = (name for name in names if name not in left_out and resource_location(data, name).running)
     services = (
-        group.id if (group := group_of(incident, name)) else name for name in running if is_user_service(incident, name)
+        group.id if (group := group_of(data, name)) else name for name in running if is_user_service(data, name)
     )
     if unaffected := [name for name in dict.fromkeys(services) if name not in affected]:
         yield StateLine("good", Phrase("Still running"), list_text(unaffected))
 
 
-def _fencing_risk_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def _fencing_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     down = {node.name for node in state.members.down}
     failed = []
     if down:
-        failed = [fact for fact in facts_of(incident, FactKind.FENCING_FAILED) if fact.lasts and fact.node in down]
+        failed = [fact for fact in facts_of(data, FactKind.FENCING_FAILED) if fact.lasts and fact.node in down]
     if failed:
         nodes = list_text(sorted(down & {fact.node for fact in failed}))
         yield StateLine("doubtful", Phrase("Cannot fence"), nodes, tuple(fact.id for fact in failed))
@@ -83,29 +83,29 @@ def _fencing_risk_lines(incident: Incident, state: ServiceState) -> Iterator[Sta
         yield StateLine("doubtful", Phrase("Fencing may not work"), Phrase("no fence device is running"))
 
 
-def _replica_risk_lines(incident: Incident) -> Iterator[StateLine]:
-    names = [name for name in _promoted_resources(incident) if _lacks_replica(incident, name)]
-    if has_hana(incident):
+def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
+    names = [name for name in _promoted_resources(data) if _lacks_replica(data, name)]
+    if has_hana(data):
         from reports.summary.hana_takeover import takeover_lines  # noqa: PLC0415 - only for HANA
 
-        lines = takeover_lines(incident, names)
+        lines = takeover_lines(data, names)
         yield from lines.values()
         names = [name for name in names if name not in lines]
     if names:
         yield StateLine("doubtful", Phrase("No replica to take over"), list_text(names))
 
 
-def _lacks_replica(incident: Incident, name: str) -> bool:
+def _lacks_replica(data: ClusterData, name: str) -> bool:
     """Return whether each other instance is stopped, has failed, or has a negative promotion score."""
-    instances = states_of(incident, name)
+    instances = states_of(data, name)
     running = (row for row in instances if row.runs and not row.failed)
-    scores = ((row, incident.attributes.get(row.node or "", {}).get(f"master-{name}", "")) for row in running)
+    scores = ((row, data.attributes.get(row.node or "", {}).get(f"master-{name}", "")) for row in running)
     return len(instances) > 1 and sum(row.role in PROMOTED or not score.startswith("-") for row, score in scores) == 1
 
 
-def _quorum_risk_lines(incident: Incident) -> Iterator[StateLine]:
+def _quorum_risk_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield a warning if votes are missing and the loss of one more would cost quorum."""
-    for facts in [stack for stack in stack_facts(incident) if stack.quorate and stack.total_votes][-1:]:
+    for facts in [stack for stack in stack_facts(data) if stack.quorate and stack.total_votes][-1:]:
         votes, expected = facts.total_votes, facts.expected_votes
         if votes and expected and votes < expected and votes == expected // 2 + 1:
             text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from operator import attrgetter
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_GATHERING
@@ -55,7 +55,7 @@ NO_FAILURE_LISTED = Phrase("no failure is listed, but no log for this period was
 
 
 def state_lines_of(
-    incident: Incident,
+    data: ClusterData,
     state: ServiceState,
     *,
     has_failures: bool,
@@ -73,50 +73,48 @@ def state_lines_of(
     if is_healthy:
         needs_no_action = not (has_reminder or state.members.standby)
         text = Phrase("Nothing is down, nothing to do") if needs_no_action else nothing_down_text(state, is_sure=True)
-        nothing = StateLine("good", text, None, _running_fact_ids(incident))
-        interrupted = recovered_lines(incident, told, is_healthy=True)
-        return (nothing, *disabled_lines(incident, state), *interrupted, *as_of_lines(incident, state))
+        nothing = StateLine("good", text, None, _running_fact_ids(data))
+        interrupted = recovered_lines(data, told, is_healthy=True)
+        return (nothing, *disabled_lines(data, state), *interrupted, *as_of_lines(data, state))
     lines = [
-        *outage_lines(incident, state.outages),
-        *node_lines(incident, state.members.down),
-        *degraded_lines(incident, state),
-        *overall_lines(incident, state, is_sure=is_sure),
-        *count_lines(incident, state),
-        *recovered_lines(incident, told, is_healthy=False),
+        *outage_lines(data, state.outages),
+        *node_lines(data, state.members.down),
+        *degraded_lines(data, state),
+        *overall_lines(data, state, is_sure=is_sure),
+        *count_lines(data, state),
+        *recovered_lines(data, told, is_healthy=False),
     ]
-    if not (has_failures or state.has_trouble or facts_of(incident, FactKind.FENCING_FAILED)):
+    if not (has_failures or state.has_trouble or facts_of(data, FactKind.FENCING_FAILED)):
         lines += nothing_failed_lines(state, has_logs=has_logs)
-    return (*lines, *as_of_lines(incident, state))
+    return (*lines, *as_of_lines(data, state))
 
 
-def outage_lines(incident: Incident, outages: Sequence[Outage]) -> Iterator[StateLine]:
+def outage_lines(data: ClusterData, outages: Sequence[Outage]) -> Iterator[StateLine]:
     """Yield the services in trouble, a line for each kind of trouble."""
     for trouble, label in LABELS.items():
-        if facts := {outage.name: _outage_facts(incident, outage) for outage in outages if outage.trouble == trouble}:
+        if facts := {outage.name: _outage_facts(data, outage) for outage in outages if outage.trouble == trouble}:
             kind = "bad" if trouble in CERTAIN_TROUBLES else "doubtful"
-            yield _line_with_start_times(incident, kind, label, facts)
+            yield _line_with_start_times(data, kind, label, facts)
 
 
-def _outage_facts(incident: Incident, outage: Outage) -> list[Fact]:
+def _outage_facts(data: ClusterData, outage: Outage) -> list[Fact]:
     if outage.trouble == "not monitored":
-        return facts_at_end(incident, FactKind.MAINTENANCE)
-    ongoing_facts = ongoing_facts_of_services(incident, [outage.name], *_FACT_KINDS_BY_TROUBLE[outage.trouble])
-    stops = filter(None, (planned_stop_before(incident, fact) for fact in ongoing_facts))
-    return [*stops, *ongoing_facts] or facts_of_services(incident, [outage.name], FactKind.FAILED)[-1:]
+        return facts_at_end(data, FactKind.MAINTENANCE)
+    ongoing_facts = ongoing_facts_of_services(data, [outage.name], *_FACT_KINDS_BY_TROUBLE[outage.trouble])
+    stops = filter(None, (planned_stop_before(data, fact) for fact in ongoing_facts))
+    return [*stops, *ongoing_facts] or facts_of_services(data, [outage.name], FactKind.FAILED)[-1:]
 
 
-def node_lines(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:
+def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:
     """Yield the nodes that are known to be down, then those that the other nodes lost contact with."""
-    members = {
-        row.name for row in incident.nodes if "(online)" in row.lowercase_state
-    }  # UNCLEAN, as after a failed stop
+    members = {row.name for row in data.nodes if "(online)" in row.lowercase_state}  # UNCLEAN, as after a failed stop
     if unclean := [node.name for node in nodes if node.name in members and not node.is_confirmed_down]:
         kinds = FactKind.MEMBER, FactKind.FAILED, FactKind.FENCING_REQUESTED
-        reasons = (fact for name in unclean for fact in facts_of_node(incident, name, *kinds)[-1:])
+        reasons = (fact for name in unclean for fact in facts_of_node(data, name, *kinds)[-1:])
         yield StateLine("bad", Phrase("Node to be fenced"), list_text(unclean), ids_of(reasons))
-    splits = facts_at_end(incident, FactKind.SPLIT)
+    splits = facts_at_end(data, FactKind.SPLIT)
     on_a_side = [node.name for node in nodes if any(node.name in side for split in splits for side in split.sides)]
-    if separated := [name for name in on_a_side if not ongoing_facts_of_nodes(incident, [name], FactKind.ABSENT)]:
+    if separated := [name for name in on_a_side if not ongoing_facts_of_nodes(data, [name], FactKind.ABSENT)]:
         on_any_side = sorted({name for split in splits for side in split.sides for name in side})
         yield StateLine("bad", Phrase("Nodes in separate partitions"), list_text(on_any_side), ids_of(splits))
     for label, is_confirmed_down in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
@@ -125,11 +123,11 @@ def node_lines(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[Stat
             for node in nodes
             if node.is_confirmed_down is is_confirmed_down and node.name not in (*unclean, *separated)
         )
-        if facts := {name: ongoing_facts_of_nodes(incident, [name], FactKind.ABSENT) for name in names}:
-            yield _line_with_start_times(incident, "bad", label, facts)
+        if facts := {name: ongoing_facts_of_nodes(data, [name], FactKind.ABSENT) for name in names}:
+            yield _line_with_start_times(data, "bad", label, facts)
 
 
-def degraded_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def degraded_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     """Yield the services that are flapping, and the clones that lack instances."""
     flapping = [
         Phrase("{name} (fails every {length})", name=service.name, length=duration_text(service.every_us // SECOND))
@@ -140,21 +138,21 @@ def degraded_lines(incident: Incident, state: ServiceState) -> Iterator[StateLin
         for clone in state.degraded
     ]
     if flapping:
-        failures = facts_of_services(incident, (service.name for service in state.flapping), FactKind.FAILED)
+        failures = facts_of_services(data, (service.name for service in state.flapping), FactKind.FAILED)
         yield StateLine("bad", Phrase("Flapping"), list_text(flapping), ids_of(failures))
     if degraded:
         clones = [clone.name for clone in state.degraded]
-        instances = (base_name(row.id) for row in incident.resources if row.parent in clones)
-        runs = facts_of_services(incident, (*clones, *instances), FactKind.RAN)
+        instances = (base_name(row.id) for row in data.resources if row.parent in clones)
+        runs = facts_of_services(data, (*clones, *instances), FactKind.RAN)
         yield StateLine("bad", Phrase("Degraded"), list_text(degraded), ids_of(runs))
 
 
-def _line_with_start_times(incident: Incident, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
+def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
     """Return a line that lists the names in `facts` with their start times; a common time is given once."""
-    begins = {name: begin for name, name_facts in facts.items() if (begin := _begin_of(incident, name_facts))}
+    begins = {name: begin for name, name_facts in facts.items() if (begin := _begin_of(data, name_facts))}
     by_time = sorted(begins.values(), key=attrgetter("latest_us"))
     times = [begin.latest_us for begin in by_time if begin.latest_us is not None]
-    names, clock = list_text(list(facts)), time_formatter(incident)
+    names, clock = list_text(list(facts)), time_formatter(data)
     if not begins:
         text = names
     elif len(begins) == len(facts) and times[-1] - times[0] <= APPROXIMATE_TIME:
@@ -167,31 +165,31 @@ def _line_with_start_times(incident: Incident, kind: str, label: str, facts: Map
         text = Phrase.joined(names_with_times, ", ")
     else:
         text = Phrase("{names}, some {since}", names=names, since=since_phrase(by_time[0], clock))
-    if begins and any(planned_stop_before(incident, fact) for name_facts in facts.values() for fact in name_facts):
+    if begins and any(planned_stop_before(data, fact) for name_facts in facts.values() for fact in name_facts):
         text = Phrase("{time} (including a planned stop)", time=text)
     return StateLine(kind, label, text, ids_of(fact for name_facts in facts.values() for fact in name_facts))
 
 
-def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
+def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     """Return when the first of some facts began; None if only the last status shows it."""
     first = min(facts, key=order_of, default=None)
     if first is None or first.time_us is None:
         return None
-    status_times = known_times(snapshot for snapshot in incident.snapshots if snapshot.format != "cib")
+    status_times = known_times(snapshot for snapshot in data.snapshots if snapshot.format != "cib")
     is_time_of_status = any(abs(time_us - first.time_us) < SECOND for time_us in status_times)
-    end_us = incident.window_us[1]
+    end_us = data.window_us[1]
     is_at_end_of_files = end_us is None or end_us - first.time_us <= ONE_GATHERING
     if first.begin.earliest_us is None and first.follows is None and is_time_of_status and is_at_end_of_files:
         return None
     return Bounds(first.begin.earliest_us or 0, first.time_us)
 
 
-def overall_lines(incident: Incident, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
+def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
     """Yield the line on the cluster as a whole: it is split, nothing is down, or its state is unknown."""
     if state.members.is_split:
         sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
         yield StateLine(
-            "bad", Phrase("The nodes cannot see each other"), sides, ids_of(facts_at_end(incident, FactKind.SPLIT))
+            "bad", Phrase("The nodes cannot see each other"), sides, ids_of(facts_at_end(data, FactKind.SPLIT))
         )
     if state.has_trouble:
         return
@@ -202,10 +200,10 @@ def overall_lines(incident: Incident, state: ServiceState, *, is_sure: bool) -> 
                               "{count} resources that the status does not name", state.hidden)  # fmt: skip
         yield StateLine("doubtful", LABELS["down"], text)
     elif state.fence_devices_down:
-        yield _stopped_line(incident, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
-        yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(incident))
+        yield _stopped_line(data, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
+        yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
     else:
-        yield StateLine("good", nothing_down_text(state, is_sure=is_sure), None, _running_fact_ids(incident))
+        yield StateLine("good", nothing_down_text(state, is_sure=is_sure), None, _running_fact_ids(data))
 
 
 def is_state_unknown(state: ServiceState) -> bool:
@@ -221,11 +219,11 @@ def nothing_down_text(state: ServiceState, *, is_sure: bool) -> str:
     return Phrase("Nothing is reported down")
 
 
-def count_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     """Yield how many nodes are online and how many resources run, where the files show any of that."""
     members = state.members
     if members.is_total_known and (members.online or members.down):
-        facts = facts_at_end(incident, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
+        facts = facts_at_end(data, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
         yield StateLine("plain", None, nodes_text(members, state.in_maintenance), ids_of(facts))
     if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
@@ -234,30 +232,30 @@ def count_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
         else:
             text = Phrase("{count} of {all} resources running", **resources)
         if not members.is_split:
-            yield StateLine("plain", None, text, _running_fact_ids(incident))
-    yield from disabled_lines(incident, state)
+            yield StateLine("plain", None, text, _running_fact_ids(data))
+    yield from disabled_lines(data, state)
 
 
-def disabled_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def disabled_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     """Yield the resources that are stopped on purpose."""
     if state.disabled:
-        yield _stopped_line(incident, "plain", Phrase("Disabled"), state.disabled)
+        yield _stopped_line(data, "plain", Phrase("Disabled"), state.disabled)
     if state.stopped_as_configured:
-        yield _stopped_line(incident, "plain", Phrase("Stopped as configured"), state.stopped_as_configured)
+        yield _stopped_line(data, "plain", Phrase("Stopped as configured"), state.stopped_as_configured)
 
 
-def _stopped_line(incident: Incident, kind: str, label: str, names: Sequence[str]) -> StateLine:
+def _stopped_line(data: ClusterData, kind: str, label: str, names: Sequence[str]) -> StateLine:
     return StateLine(
-        kind, label, list_text(names), ids_of(ongoing_facts_of_services(incident, names, FactKind.DOWN, FactKind.HELD))
+        kind, label, list_text(names), ids_of(ongoing_facts_of_services(data, names, FactKind.DOWN, FactKind.HELD))
     )
 
 
-def _running_fact_ids(incident: Incident) -> tuple[str, ...]:
+def _running_fact_ids(data: ClusterData) -> tuple[str, ...]:
     """Return the ids of the facts that show which resources run: the last run of each on each node, and their outages."""
-    runs = {(run.resource, run.node): run for run in facts_of(incident, FactKind.RAN)}
+    runs = {(run.resource, run.node): run for run in facts_of(data, FactKind.RAN)}
     unended = (run for run in runs.values() if run.end is None or run.end.latest_us is None)
-    return ids_of((*unended, *facts_at_end(incident, FactKind.DOWN, FactKind.UNSEEN))) or ids_of(
-        facts_of(incident, FactKind.FAILED)[-1:]
+    return ids_of((*unended, *facts_at_end(data, FactKind.DOWN, FactKind.UNSEEN))) or ids_of(
+        facts_of(data, FactKind.FAILED)[-1:]
     )
 
 
@@ -284,19 +282,17 @@ def nothing_failed_lines(state: ServiceState, *, has_logs: bool) -> Iterator[Sta
         yield StateLine("plain", None, text)
 
 
-def as_of_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     """Yield the time of the reported state, with a caveat if it was derived from logs alone."""
     if state.time_us is None:
         return
     # With its date, as nobody knows how old a report is when it is read.
     time = TimeWord(state.confirmed_us or state.time_us, dated=True)
     if state.has_status:
-        yield StateLine("source", None, Phrase("as of {time} {zone}", time=time, zone=incident.zone.tzname(None)))
+        yield StateLine("source", None, Phrase("as of {time} {zone}", time=time, zone=data.zone.tzname(None)))
     else:
         yield StateLine(
             "source",
             None,
-            Phrase(
-                "from logs up to {time} {zone}; no crm_mon output was read", time=time, zone=incident.zone.tzname(None)
-            ),
+            Phrase("from logs up to {time} {zone}; no crm_mon output was read", time=time, zone=data.zone.tzname(None)),
         )

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.facts.model import FactKind
 from ha_report.incidents.all_incidents import disruptions_of
@@ -16,13 +16,13 @@ from reports.summary.headline import finding_verdict
 from reports.summary.summary_data import Verdict
 
 
-def told_disruption(incident: Incident, verdict: Verdict) -> Disruption | None:
+def told_disruption(data: ClusterData, verdict: Verdict) -> Disruption | None:
     """Return the incident that a headline is about; of several, the last."""
     if verdict.finding:
-        return next(reversed(disruptions_about(incident, verdict.finding)), None)
+        return next(reversed(disruptions_about(data, verdict.finding)), None)
     if verdict.severity != "error":
         return None
-    return next(reversed(disruptions_of(incident)), None)
+    return next(reversed(disruptions_of(data)), None)
 
 
 def leading_finding(findings: Sequence[Finding]) -> Finding | None:
@@ -67,27 +67,27 @@ def cause_key(finding: Finding) -> tuple[str | None, ...]:
     return finding.resource, finding.claim.faulty or finding.symptom or finding.rule
 
 
-def opening_statement(incident: Incident, disruption: Disruption) -> Statement:
+def opening_statement(data: ClusterData, disruption: Disruption) -> Statement:
     """Return the first thing that went wrong; if nothing failed, the request that left a service with nowhere to run."""
     if disruption.troubles:
-        return describe_start(incident, disruption.troubles[:1], None)
-    if not disruption.is_planned and (course := course_of(incident, disruption)).obstacles:
+        return describe_start(data, disruption.troubles[:1], None)
+    if not disruption.is_planned and (course := course_of(data, disruption)).obstacles:
         last = course.obstacles[-1]
         text = Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text)
         return last._replace(text=text)
-    return describe_start(incident, [disruption.outages[0].facts[0]._replace(end=None)], None)
+    return describe_start(data, [disruption.outages[0].facts[0]._replace(end=None)], None)
 
 
-def disruption_verdict(incident: Incident, disruption: Disruption, findings: Sequence[Finding]) -> Verdict:
+def disruption_verdict(data: ClusterData, disruption: Disruption, findings: Sequence[Finding]) -> Verdict:
     """Return the headline of an incident, given its findings."""
     if finding := leading_finding(findings):
         return finding_verdict(finding)
-    opening = opening_statement(incident, disruption)
+    opening = opening_statement(data, disruption)
     return Verdict(
         sentence=opening.text,
         severity="error",
         confidence=None,
         cause=None,
         finding=None,
-        evidence=quotes(incident, opening.sources),
+        evidence=quotes(data, opening.sources),
     )

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import timedelta
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence, FailedOperation
 from ha_report.cluster.time_tolerances import ROUNDING, USUAL_AGENT_RUN
 from ha_report.translation import Phrase
@@ -27,7 +27,7 @@ FAILURE_TEMPLATES = {
 DEFAULT_FAILURE_TEMPLATE = "{resource} failed its {operation} on {node}"
 
 
-def failures_verdict(incident: Incident, failure_groups: Sequence[FailureGroup]) -> Verdict:
+def failures_verdict(data: ClusterData, failure_groups: Sequence[FailureGroup]) -> Verdict:
     """Return the first failure and the number of the others, where no rule knows the cause."""
     other_failures = sum(group.count for group in failure_groups[1:])
     sentence = failure_text(failure_groups[0])
@@ -44,7 +44,7 @@ def failures_verdict(incident: Incident, failure_groups: Sequence[FailureGroup])
         confidence=None,
         cause=NO_EXPLANATION,
         finding=None,
-        evidence=lines_about_failure(failure_groups[0].first, event_table_of(incident)),
+        evidence=lines_about_failure(failure_groups[0].first, event_table_of(data)),
     )
 
 

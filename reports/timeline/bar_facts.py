@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.facts.all_facts import facts_of, facts_of_node, facts_of_resource
 from ha_report.facts.interruptions import interruptions
@@ -26,44 +26,44 @@ _KINDS_BY_STATE: dict[str, tuple[FactKind, ...]] = {
 }
 
 
-def with_facts(incident: Incident, lane: Lane, *, only_outages: bool) -> Lane:
+def with_facts(data: ClusterData, lane: Lane, *, only_outages: bool) -> Lane:
     """Return a lane with fact ids on its bars; "possibly running", log gaps and merged bars get none."""
     wanted_states = ["down"] if only_outages else _KINDS_BY_STATE
     states = {bar.state for bar in lane.bars}.intersection(wanted_states)
     indexes = {
-        state: TimeIndex(_facts_of_lane(incident, lane, _KINDS_BY_STATE[state]), partial(_drawn_span, incident))
+        state: TimeIndex(_facts_of_lane(data, lane, _KINDS_BY_STATE[state]), partial(_drawn_span, data))
         for state in states
     }
     return lane._replace(
         bars=tuple(_bar_with_facts(bar, indexes[bar.state]) if bar.state in states else bar for bar in lane.bars),
-        members=tuple(with_facts(incident, member, only_outages=only_outages) for member in lane.members),
+        members=tuple(with_facts(data, member, only_outages=only_outages) for member in lane.members),
     )
 
 
-def _facts_of_lane(incident: Incident, lane: Lane, kinds: tuple[FactKind, ...]) -> list[Fact]:
+def _facts_of_lane(data: ClusterData, lane: Lane, kinds: tuple[FactKind, ...]) -> list[Fact]:
     if lane.kind == "partitions":
-        return facts_of(incident, *kinds)
+        return facts_of(data, *kinds)
     if lane.kind == "node":
-        return facts_of_node(incident, lane.name, *kinds)
+        return facts_of_node(data, lane.name, *kinds)
     names = dict.fromkeys(member.instance_of or member.name for member in lane.members or [lane])
-    return [fact for name in names for fact in facts_of_resource(incident, name, *kinds)]
+    return [fact for name in names for fact in facts_of_resource(data, name, *kinds)]
 
 
-def _drawn_span(incident: Incident, fact: Fact) -> tuple[int, int]:
+def _drawn_span(data: ClusterData, fact: Fact) -> tuple[int, int]:
     """Return the widest time span of a fact; if its earliest start is unknown, use the latest, to exclude earlier bars."""
     if fact.kind is FactKind.DOWN and fact.lasts:  # if its start is unknown, no earlier run is known either
         return fact.span
     begin_us = fact.begin.earliest_us or fact.begin.latest_us or 0
     end_us = (fact.end and fact.end.time_us) or END_OF_TIME
     if fact.kind is FactKind.RAN and fact.resource and fact.end and fact.end.latest_us is None:
-        runs = _run_index(incident, fact.resource).overlapping(end_us, end_us)  # drawn beyond their last proof
+        runs = _run_index(data, fact.resource).overlapping(end_us, end_us)  # drawn beyond their last proof
         end_us = max((run.end_us or END_OF_TIME for run in runs if run.node == fact.node), default=end_us)
     return begin_us, end_us
 
 
-@per_incident
-def _run_index(incident: Incident, resource: str) -> TimeIndex[RunInterval]:
-    return TimeIndex(run_intervals_of(incident, resource), lambda run: (run.begin_us, run.end_us or END_OF_TIME))
+@per_cluster
+def _run_index(data: ClusterData, resource: str) -> TimeIndex[RunInterval]:
+    return TimeIndex(run_intervals_of(data, resource), lambda run: (run.begin_us, run.end_us or END_OF_TIME))
 
 
 def _bar_with_facts(bar: Bar, index: TimeIndex[Fact]) -> Bar:

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from itertools import chain, islice, product
 from string import ascii_uppercase
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import events_at
 from ha_report.cluster.model.core import Evidence, Source
@@ -50,35 +50,33 @@ LONGEST_FOCUS = 0.6  # of the whole time
 
 
 def build_timeline(
-    incident: Incident, names: Iterable[str], focus_time: datetime | None, *, for_terminal: bool
+    data: ClusterData, names: Iterable[str], focus_time: datetime | None, *, for_terminal: bool
 ) -> Timeline | None:
     """Return the timeline with its focus around the time `focus_time`; None if no event has a time.
 
     `names` are the nodes that the page shows.  A terminal draws neither the lanes of the whole cluster nor errors, and
     quotes no line of a bar.
     """
-    names = sorted({*names, *known_nodes(incident)} - UNNAMED_NODES, key=natural_sort_key)
-    begin, end = _window(incident)
+    names = sorted({*names, *known_nodes(data)} - UNNAMED_NODES, key=natural_sort_key)
+    begin, end = _window(data)
     if begin is None or end is None or begin >= end:
         return None
     end_us = microseconds(end)
-    spans = {name: node_spans(incident, name) for name in names}
-    lines = {} if for_terminal else _evidence_by_source(incident, spans)
-    nodes = _node_lanes(incident, spans, lines, end_us)
-    resources = resource_lanes(
-        incident, LaneData(_resource_marks(incident), lines, end_us, outage_bars(incident, lines, end_us))
-    )
-    cluster = [] if for_terminal and (nodes or resources) else _cluster_lanes(incident, end)
+    spans = {name: node_spans(data, name) for name in names}
+    lines = {} if for_terminal else _evidence_by_source(data, spans)
+    nodes = _node_lanes(data, spans, lines, end_us)
+    resources = resource_lanes(data, LaneData(_resource_marks(data), lines, end_us, outage_bars(data, lines, end_us)))
+    cluster = [] if for_terminal and (nodes or resources) else _cluster_lanes(data, end)
     if not nodes and not resources and not any(lane.marks for lane in cluster):
         return None
     sections = [[_clip_lane(lane, begin, end) for lane in lanes] for lanes in (nodes, resources, cluster)]
     nodes, resources, cluster = (
-        [with_facts(incident, lane, only_outages=for_terminal) for lane in lanes]
+        [with_facts(data, lane, only_outages=for_terminal) for lane in lanes]
         for lanes in _merge_to_limits(sections, end - begin)
     )
     letters = _node_letters([*(lane.name for lane in nodes), *names], resources)
     nodes, resources, quiet = split_off_quiet_lanes(nodes, resources)
-    errors = [] if for_terminal else [severity == "error" for severity in event_table_of(incident).severity]
+    errors = [] if for_terminal else [severity == "error" for severity in event_table_of(data).severity]
     return Timeline(
         begin=begin,
         end=end,
@@ -88,75 +86,75 @@ def build_timeline(
         resources=tuple(resources),
         quiet_lanes=tuple(quiet),
         cluster=tuple(cluster),
-        density=density_of(incident, errors, begin, end),
+        density=density_of(data, errors, begin, end),
     )
 
 
-def _window(incident: Incident) -> tuple[datetime | None, datetime | None]:
+def _window(data: ClusterData) -> tuple[datetime | None, datetime | None]:
     """Return the span from the first to the last event or failure, extended to snapshots and log lines soon after.
 
     Without events it is the time from the first to the last snapshot.
     """
-    timed = (event.time_us for event in incident.event_rows if event.time_us is not None)
+    timed = (event.time_us for event in data.event_rows if event.time_us is not None)
     times = [instant(time_us) for time_us in (*islice(timed, 1), *deque(timed, 1))]  # they are in order
-    times += [failed.time for failed in incident.failed_operations if failed.time is not None]
-    later = [instant(snapshot.time_us) for snapshot in incident.snapshots if snapshot.time_us is not None]
+    times += [failed.time for failed in data.failed_operations if failed.time is not None]
+    later = [instant(snapshot.time_us) for snapshot in data.snapshots if snapshot.time_us is not None]
     if len(set(times)) < 2:  # noqa: PLR2004 -- a window has two ends
         times += later
     begin, end = min(times, default=None), max(times, default=None)
     if begin is None or end is None:
         return begin, end
-    later += [instant(entry.last_time_us) for entry in incident.inputs if entry.last_time_us is not None]
+    later += [instant(entry.last_time_us) for entry in data.inputs if entry.last_time_us is not None]
     latest_end = end + max((end - begin) / 4, timedelta(microseconds=STATUS_AFTER_INCIDENT))
     return begin, max([end, *(time for time in later if time <= latest_end)])
 
 
-def _resource_marks(incident: Incident) -> dict[str, list[Mark]]:
+def _resource_marks(data: ClusterData) -> dict[str, list[Mark]]:
     """Return the marks of each resource in order of time."""
-    rows = events_at(incident, {source for failed in incident.failed_operations for source in failed.sources})
+    rows = events_at(data, {source for failed in data.failed_operations for source in failed.sources})
     marks: dict[str, list[Mark]] = defaultdict(list)
-    failures = failure_marks(incident, rows)
-    for by_resource in (failures, decision_marks(incident, failures), cleanup_marks(incident)):
+    failures = failure_marks(data, rows)
+    for by_resource in (failures, decision_marks(data, failures), cleanup_marks(data)):
         for name, more in by_resource.items():
             marks[name] = sorted([*marks[name], *more], key=lambda mark: mark.time)
     return marks
 
 
-def _node_lanes(incident: Incident, spans: Mapping[str, Sequence[Span]], lines: Lines, end_us: int) -> list[Lane]:
-    marks, missing = node_marks(incident), log_gap_bars(incident)
+def _node_lanes(data: ClusterData, spans: Mapping[str, Sequence[Span]], lines: Lines, end_us: int) -> list[Lane]:
+    marks, missing = node_marks(data), log_gap_bars(data)
     bars = {
-        name: (*node_bars(dated_periods(incident, name), spans[name], lines, end_us), *missing.get(name, ()))
+        name: (*node_bars(dated_periods(data, name), spans[name], lines, end_us), *missing.get(name, ()))
         for name in spans
     }
     lanes = [Lane(name, "node", bars[name], tuple(marks.get(name, ()))) for name in spans]
     return [lane for lane in lanes if lane.bars or lane.marks]
 
 
-def _evidence_by_source(incident: Incident, spans: Mapping[str, Sequence[Span]]) -> Lines:
+def _evidence_by_source(data: ClusterData, spans: Mapping[str, Sequence[Span]]) -> Lines:
     """Return the lines that report where resources ran and failed, and the states of the nodes."""
-    sources: set[Source | None] = {run.source for run in all_run_intervals(incident)}
-    sources |= {source for failed in incident.failed_operations for source in failed.sources}
-    sources |= {period.source for periods in history_of(incident).nodes.values() for period in periods}
+    sources: set[Source | None] = {run.source for run in all_run_intervals(data)}
+    sources |= {source for failed in data.failed_operations for source in failed.sources}
+    sources |= {period.source for periods in history_of(data).nodes.values() for period in periods}
     sources |= {span.source for of_node in spans.values() for span in of_node}
-    events = events_at(incident, sources)
+    events = events_at(data, sources)
     return {source: Evidence(*source, message_text(event.text)[:LONGEST_QUOTE]) for source, event in events.items()}
 
 
-def _partition_bar(incident: Incident, partition: Partition, timeline_end: datetime) -> Bar:
-    fact = fact_of_partition(incident, partition)
+def _partition_bar(data: ClusterData, partition: Partition, timeline_end: datetime) -> Bar:
+    fact = fact_of_partition(data, partition)
     end_us = fact.end.time_us if fact.end else None
     end = utc(end_us) or timeline_end
     sides = " | ".join(listed(side) for side in partition.sides)
     return Bar(instant(fact.time_us or partition.begin_us), min(end, timeline_end), "parted", sides)
 
 
-def _cluster_lanes(incident: Incident, end: datetime) -> list[Lane]:
+def _cluster_lanes(data: ClusterData, end: datetime) -> list[Lane]:
     """Return the lanes for partitions, transitions and configuration changes."""
-    split = tuple(_partition_bar(incident, partition, end) for partition in partitions(incident))
+    split = tuple(_partition_bar(data, partition, end) for partition in partitions(data))
     lanes = [
         Lane("partitions", "partitions", split),
-        Lane("transitions", "transitions", (), tuple(transition_marks(incident))),
-        Lane("changes", "changes", (), tuple(change_marks(incident))),
+        Lane("transitions", "transitions", (), tuple(transition_marks(data))),
+        Lane("changes", "changes", (), tuple(change_marks(data))),
     ]
     return [lane for lane in lanes if lane.bars or lane.marks]
 

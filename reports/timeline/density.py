@@ -10,7 +10,7 @@ from datetime import datetime
 from itertools import accumulate, compress, count
 from operator import add, sub
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import has_time
 from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.model.timed_event import TimedEvent
@@ -25,7 +25,7 @@ MAX_FINELY_COUNTED_LOGS = (
 COARSE_STEP = 72
 
 
-def density_of(incident: Incident, errors: Sequence[bool], begin: datetime, end: datetime) -> tuple[Density, ...]:
+def density_of(data: ClusterData, errors: Sequence[bool], begin: datetime, end: datetime) -> tuple[Density, ...]:
     """Return the lines and errors between `begin` and `end`, one Density for each of BINS.
 
     `errors` says for each event of the incident whether it is an error.
@@ -34,9 +34,9 @@ def density_of(incident: Incident, errors: Sequence[bool], begin: datetime, end:
     width = (last + 1 - first) / BINS[-1]
     borders = [int(number * width + first) for number in range(BINS[-1])] + [last + 1]
     lines = [0.0] * len(borders)
-    for log_lines in _lines_before(incident, borders):
+    for log_lines in _lines_before(data, borders):
         lines = list(map(add, lines, log_lines))
-    error_times = [event.time_us for event in compress(incident.event_rows, errors) if event.time_us is not None]
+    error_times = [event.time_us for event in compress(data.event_rows, errors) if event.time_us is not None]
     lines_before, errors_before = list(map(round, lines)), counts_before(borders, error_times)
     steps = (BINS[-1] // bins for bins in BINS)
     return tuple(_density(lines_before[::step], errors_before[::step]) for step in steps)
@@ -49,18 +49,18 @@ def _density(lines_before: Sequence[int], errors_before: Sequence[int]) -> Densi
     return Density(len(lines), (max(lines), max(errors)), tuple(counts))
 
 
-def _lines_before(incident: Incident, borders: Sequence[int]) -> Iterator[Sequence[float]]:
+def _lines_before(data: ClusterData, borders: Sequence[int]) -> Iterator[Sequence[float]]:
     """Yield for each log the approximate number of its lines before each border."""
-    logs = [entry for entry in incident.inputs if entry.path in incident.counters and _overlaps(entry, borders)]
+    logs = [entry for entry in data.inputs if entry.path in data.counters and _overlaps(entry, borders)]
     sampled = borders if len(logs) <= MAX_FINELY_COUNTED_LOGS else borders[::COARSE_STEP]
-    line_counts = {log.path: incident.counters[log.path](sampled) for log in logs}
+    line_counts = {log.path: data.counters[log.path](sampled) for log in logs}
     counted = {path: lines for path, lines in line_counts.items() if lines}
     yield from (lines if sampled is borders else interpolate(borders, sampled, lines) for lines in counted.values())
     uncounted: dict[str, list[TimedEvent]] = defaultdict(list)
-    for event in incident.event_rows:
+    for event in data.event_rows:
         if event.file not in counted and has_time(event):
             uncounted[event.file].append(event)
-    inputs = {entry.path: entry for entry in incident.inputs}
+    inputs = {entry.path: entry for entry in data.inputs}
     for path, events in uncounted.items():
         yield _lines_by_events(events, inputs.get(path), borders)
 

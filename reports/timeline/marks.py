@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     TimeIndex,
@@ -55,10 +55,10 @@ _ROLE = lazy_compile(
 )  # "Started node01 -> node02" in Pacemaker 1.0
 
 
-def failure_marks(incident: Incident, events: EventsBySource) -> dict[str, list[Mark]]:
+def failure_marks(data: ClusterData, events: EventsBySource) -> dict[str, list[Mark]]:
     """Return the marks of failed operations by resource, in order of time."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for failed, statement in _failed_runs(incident):
+    for failed, statement in _failed_runs(data):
         if failed.time is not None:
             words = {
                 "sentence": statement.text,
@@ -77,11 +77,11 @@ def failure_marks(incident: Incident, events: EventsBySource) -> dict[str, list[
     return {name: sorted(resource_marks, key=lambda mark: mark.time) for name, resource_marks in marks.items()}
 
 
-def _failed_runs(incident: Incident) -> Iterator[tuple[FailedOperation, Statement]]:
+def _failed_runs(data: ClusterData) -> Iterator[tuple[FailedOperation, Statement]]:
     """Yield each failed run of an operation, with the statement of its fact as if that had happened once."""
-    for failure, fact in failed_facts(incident).items():
+    for failure, fact in failed_facts(data).items():
         if failure.has_result:
-            statement = describe_start(incident, [fact._replace(occurrences=1)], None)
+            statement = describe_start(data, [fact._replace(occurrences=1)], None)
             yield from ((failed, statement) for failed in failure.operations)
 
 
@@ -113,51 +113,51 @@ def _exact_time(time: datetime, sources: Iterable[Source], events: EventsBySourc
     return min(in_second, key=lambda candidate: (not candidate.microsecond, candidate))
 
 
-def cleanup_marks(incident: Incident) -> dict[str, list[Mark]]:
+def cleanup_marks(data: ClusterData) -> dict[str, list[Mark]]:
     """Return the marks of clean-ups by resource."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for time_us, fact, evidence in _facts_with_evidence(incident, FactKind.CLEANED_UP):
+    for time_us, fact, evidence in _facts_with_evidence(data, FactKind.CLEANED_UP):
         if fact.resource:
-            marks[fact.resource].append(_fact_mark(incident, time_us, fact, "cleaned", evidence))
+            marks[fact.resource].append(_fact_mark(data, time_us, fact, "cleaned", evidence))
     return marks
 
 
-def node_marks(incident: Incident) -> dict[str, list[Mark]]:
+def node_marks(data: ClusterData) -> dict[str, list[Mark]]:
     """Return the marks of lost nodes, fencing and quorum by node, in order of time."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for time_us, fact, evidence in _facts_with_evidence(incident, *_MARK_KINDS):
+    for time_us, fact, evidence in _facts_with_evidence(data, *_MARK_KINDS):
         if fact.node and fact.how not in _ONSETS_WITHOUT_LOSS:
-            marks[fact.node].append(_fact_mark(incident, time_us, fact, _MARK_KINDS[fact.kind], evidence))
-    for time_us, fact, evidence in _facts_with_evidence(incident, FactKind.NO_QUORUM):
+            marks[fact.node].append(_fact_mark(data, time_us, fact, _MARK_KINDS[fact.kind], evidence))
+    for time_us, fact, evidence in _facts_with_evidence(data, FactKind.NO_QUORUM):
         for node in fact.others:
-            marks[node] += _quorum_marks(incident, time_us, fact, evidence)
+            marks[node] += _quorum_marks(data, time_us, fact, evidence)
     return {name: sorted(of_node, key=lambda mark: mark.time) for name, of_node in marks.items()}
 
 
-def _quorum_marks(incident: Incident, time_us: int, loss: Fact, evidence: tuple[Evidence, ...]) -> Iterator[Mark]:
-    yield _fact_mark(incident, time_us, loss, "quorum-lost", evidence[:1])
-    if loss.end and loss.end.latest_us and is_recovery(incident, loss) and (end := describe_end([loss], None)):
+def _quorum_marks(data: ClusterData, time_us: int, loss: Fact, evidence: tuple[Evidence, ...]) -> Iterator[Mark]:
+    yield _fact_mark(data, time_us, loss, "quorum-lost", evidence[:1])
+    if loss.end and loss.end.latest_us and is_recovery(data, loss) and (end := describe_end([loss], None)):
         yield Mark(instant(loss.end.latest_us), "quorum", (("sentence", end.text),), evidence[1:], facts=end.facts)
 
 
-def _facts_with_evidence(incident: Incident, *kinds: FactKind) -> Iterator[tuple[int, Fact, tuple[Evidence, ...]]]:
+def _facts_with_evidence(data: ClusterData, *kinds: FactKind) -> Iterator[tuple[int, Fact, tuple[Evidence, ...]]]:
     """Yield the facts of some kinds that have a time, each with that time and its lines."""
-    facts = with_times(facts_of(incident, *kinds))
+    facts = with_times(facts_of(data, *kinds))
     events = {}
     if facts:
-        events = events_at(incident, {source for _, fact in facts for source in fact.sources})
+        events = events_at(data, {source for _, fact in facts for source in fact.sources})
     for time_us, fact in facts:
         yield time_us, fact, tuple(_evidence_at(source, events) for source in fact.sources[:MAX_EVIDENCE])
 
 
-def _fact_mark(incident: Incident, time_us: int, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
-    words = ("node", fact.node or ""), ("sentence", describe_start(incident, [fact], None).text)
+def _fact_mark(data: ClusterData, time_us: int, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
+    words = ("node", fact.node or ""), ("sentence", describe_start(data, [fact], None).text)
     return Mark(instant(time_us), kind, words, evidence, facts=(fact.id,))
 
 
-def transition_marks(incident: Incident) -> list[Mark]:
+def transition_marks(data: ClusterData) -> list[Mark]:
     """Return a mark at the end of each transition; if there are too many, merge close ones with the same status."""
-    ended = [event for event in distinct_events(events_of(incident, "transition-ended")) if has_time(event)]
+    ended = [event for event in distinct_events(events_of(data, "transition-ended")) if has_time(event)]
     if len(ended) <= MAX_TRANSITIONS:
         return [*map(_transition_mark, ended)]
     bin_width_us = (ended[-1].time_us - ended[0].time_us) // MAX_TRANSITIONS + 1
@@ -176,12 +176,10 @@ def _transition_mark(event: TimedEvent) -> Mark:
     return _event_mark(event, kind, words)
 
 
-def change_marks(incident: Incident) -> list[Mark]:
+def change_marks(data: ClusterData) -> list[Mark]:
     """Return the marks of changes, worded as in the story; only the latest ones quote their log line."""
-    steps = change_steps(incident)
-    quoted = {
-        step.source: _message_evidence(incident, step.source) for step in steps[-MAX_QUOTED_CHANGES:] if step.source
-    }
+    steps = change_steps(data)
+    quoted = {step.source: _message_evidence(data, step.source) for step in steps[-MAX_QUOTED_CHANGES:] if step.source}
     return [
         Mark(
             instant(time_us),
@@ -194,12 +192,12 @@ def change_marks(incident: Incident) -> list[Mark]:
     ]
 
 
-def _message_evidence(incident: Incident, source: Source) -> tuple[Evidence, ...]:
+def _message_evidence(data: ClusterData, source: Source) -> tuple[Evidence, ...]:
     """Return a line without its time and host, unless a long compressed log would have to be unpacked for it."""
-    is_costly_to_read = source.line > MAX_LINES_TO_UNPACK and incident.quotes.ranges_needing_full_read(
+    is_costly_to_read = source.line > MAX_LINES_TO_UNPACK and data.quotes.ranges_needing_full_read(
         source.file, [(source.line, source.line)]
     )
-    text = "" if is_costly_to_read else incident.fields_of(incident.quotes.evidence(source).text).message.strip()
+    text = "" if is_costly_to_read else data.fields_of(data.quotes.evidence(source).text).message.strip()
     if len(text) > LONGEST_QUOTE:
         text = ""
     return (Evidence(*source, text),)
@@ -231,19 +229,19 @@ def _as_one_mark(marks: list[Mark]) -> Mark:
     return marks[0]._replace(occurrences=occurrences, last_time=marks[-1].last_time or marks[-1].time)
 
 
-def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, list[Mark]]:
+def decision_marks(data: ClusterData, failures: Mapping[str, Sequence[Mark]]) -> dict[str, list[Mark]]:
     """Return the marks of decisions by resource, in order of time; `failures` are the marks of failed operations.
 
     Actions planned at cluster start-up are left out, since they are not a response to a failure.
     """
     marks: dict[str, list[Mark]] = defaultdict(list)
     last_plans: dict[str, tuple[object, int]] = {}
-    first_activity = _first_activity_times(incident, failures)
+    first_activity = _first_activity_times(data, failures)
     runs: dict[str, list[RunInterval]] = defaultdict(list)
-    for run in all_run_intervals(incident):
+    for run in all_run_intervals(data):
         runs[run.resource].append(run)
     running = {name: TimeIndex(intervals, _run_span) for name, intervals in runs.items()}
-    for event in distinct_events(events_of(incident, "action-planned")):
+    for event in distinct_events(events_of(data, "action-planned")):
         if event.resource is None or not has_time(event) or "#" in event.resource:  # "#011" is a tab in old syslogs
             continue
         name, plan = base_name(event.resource), (event.operation, event.value)
@@ -266,9 +264,9 @@ def _run_span(run: RunInterval) -> tuple[int, int]:
     return run.begin_us, last_us
 
 
-def _first_activity_times(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, int]:
+def _first_activity_times(data: ClusterData, failures: Mapping[str, Sequence[Mark]]) -> dict[str, int]:
     """Return when each resource ran or failed first."""
     first = {name: microseconds(marks[0].time) for name, marks in failures.items()}
-    for run in all_run_intervals(incident):
+    for run in all_run_intervals(data):
         first[run.resource] = min(run.begin_us, first.get(run.resource, run.begin_us))
     return first

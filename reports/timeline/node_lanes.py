@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from ha_report.cluster.changes.revisions import saved_configurations
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import TRUE
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_of, timed_between, written_by
 from ha_report.cluster.model.configuration import Configuration
@@ -27,27 +27,27 @@ _ACTIVITY_KINDS = ("operation-result", "action-requested", "node-state")  # what
 _MEMBER_STATES = ("member", "active", "up")
 
 
-def node_spans(incident: Incident, name: str) -> list[Span]:
+def node_spans(data: ClusterData, name: str) -> list[Span]:
     """Return the periods in which a node was in standby, in maintenance mode, or the DC."""
-    history = history_of(incident)
-    return [*_mode_spans(incident, name), *dc_times(incident, name, history.nodes.get(name, ()))]
+    history = history_of(data)
+    return [*_mode_spans(data, name), *dc_times(data, name, history.nodes.get(name, ()))]
 
 
-def _mode_spans(incident: Incident, name: str) -> Iterator[Span]:
-    for fact in facts_of_node(incident, name, FactKind.STANDBY, FactKind.MAINTENANCE):
+def _mode_spans(data: ClusterData, name: str) -> Iterator[Span]:
+    for fact in facts_of_node(data, name, FactKind.STANDBY, FactKind.MAINTENANCE):
         if fact.begin.latest_us is not None and fact.sources:
             end_us = (fact.end and fact.end.time_us) or END_OF_TIME
-            begin_us = min([fact.begin.latest_us, *_times_configured(incident, name, fact)])
+            begin_us = min([fact.begin.latest_us, *_times_configured(data, name, fact)])
             yield Span(begin_us, end_us, fact.kind.value, fact.sources[0])
 
 
-def _times_configured(incident: Incident, name: str, mode: Fact) -> Iterator[int]:
+def _times_configured(data: ClusterData, name: str, mode: Fact) -> Iterator[int]:
     """Yield when the CIBs that set a node's final mode were last changed: the mode was in force by then."""
     if not mode.lasts:
         return
-    earliest_us = mode.begin.earliest_us or incident.window_us[0]
-    written = {cib.file: cib.written_us for cib in saved_configurations(incident)}
-    for file in incident.facts:
+    earliest_us = mode.begin.earliest_us or data.window_us[0]
+    written = {cib.file: cib.written_us for cib in saved_configurations(data)}
+    for file in data.facts:
         written_us = written.get(file.file)
         if written_us and earliest_us and written_us > earliest_us and isinstance(file.facts, Configuration):
             attributes = file.facts.nodes.get(name, {})
@@ -55,10 +55,10 @@ def _times_configured(incident: Incident, name: str, mode: Fact) -> Iterator[int
                 yield written_us
 
 
-def dated_periods(incident: Incident, name: str) -> list[NodePeriod]:
+def dated_periods(data: ClusterData, name: str) -> list[NodePeriod]:
     """Return the states of a node.  An absence begins when its fact does, which can be before the cluster noticed."""
-    by_first_period = {absence.periods[0]: absence for absence in absences_of(incident, name)}
-    periods = list(history_of(incident).nodes.get(name, ()))
+    by_first_period = {absence.periods[0]: absence for absence in absences_of(data, name)}
+    periods = list(history_of(data).nodes.get(name, ()))
     for index, period in enumerate(periods[1:], 1):
         before, absence = periods[index - 1], by_first_period.get(period)
         begin_us = absence.begin.latest_us if absence else None
@@ -91,39 +91,38 @@ def node_bars(periods: Iterable[NodePeriod], spans: Sequence[Span], lines: Lines
             yield Bar(instant(begin), instant(end), shown, is_dc=dc is not None, evidence=evidence)
 
 
-def log_gap_bars(incident: Incident) -> dict[str, list[Bar]]:
+def log_gap_bars(data: ClusterData) -> dict[str, list[Bar]]:
     """Return for each node the long periods in which one of its logs has lost lines.
 
     A quiet log is no sign of that: a cluster in which nothing changes writes nothing for hours.  Lines are missing where
     another node reports on what this one did at that time, or where it restarts without having stopped.
     """
     bars: dict[str, list[Bar]] = defaultdict(list)
-    for entry in incident.inputs:
+    for entry in data.inputs:
         for begin, end in entry.gaps_us:
             if entry.node and (
-                _was_active(incident, entry.node, begin, end)
-                or _restarted_without_stop(incident, entry.node, begin, end)
+                _was_active(data, entry.node, begin, end) or _restarted_without_stop(data, entry.node, begin, end)
             ):
                 bars[entry.node].append(Bar(instant(begin), instant(end), "silent", node=entry.path))
     return bars
 
 
-def _was_active(incident: Incident, node: str, begin: int, end: int) -> bool:
+def _was_active(data: ClusterData, node: str, begin: int, end: int) -> bool:
     """Return whether other nodes logged activity of `node` in a period in which its own logs have none."""
-    reports = timed_between(events_of(incident, *_ACTIVITY_KINDS), begin + LOSS_REPORTED, end - LOSS_REPORTED)
+    reports = timed_between(events_of(data, *_ACTIVITY_KINDS), begin + LOSS_REPORTED, end - LOSS_REPORTED)
     return any(
         event.node == node
         and event.writer not in (node, None)
         and (event.kind != "node-state" or event.value in _MEMBER_STATES)
-        and not _events_near(written_by(incident, node), event.time_us)
+        and not _events_near(written_by(data, node), event.time_us)
         for event in reports
     )
 
 
-def _restarted_without_stop(incident: Incident, node: str, begin: int, end: int) -> bool:
+def _restarted_without_stop(data: ClusterData, node: str, begin: int, end: int) -> bool:
     """Return whether a node's cluster stack starts at the end of a period without a logged stop before it."""
-    started = [event for event in _events_near(events_of(incident, "stack-started"), end) if event.writer == node]
-    stopped = between(events_of(incident, "stack-stopping", "stack-stopped"), begin - LOSS_REPORTED, end)
+    started = [event for event in _events_near(events_of(data, "stack-started"), end) if event.writer == node]
+    stopped = between(events_of(data, "stack-stopping", "stack-stopped"), begin - LOSS_REPORTED, end)
     return bool(started) and not any(event.writer == node for event in stopped)
 
 

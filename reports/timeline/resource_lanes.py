@@ -12,7 +12,7 @@ from itertools import accumulate
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
 from ha_report.cluster.model.core import base_name
 from ha_report.facts.corrected_runs import corrected_downtimes, corrected_run_intervals
@@ -49,28 +49,28 @@ class Container(NamedTuple):
     kind: str  # "group", "clone", "resource"
 
 
-def resource_lanes(incident: Incident, data: LaneData) -> list[Lane]:
+def resource_lanes(data: ClusterData, lane_data: LaneData) -> list[Lane]:
     """Return a lane for each resource that ran or failed; members of a group or clone are folded into its lane."""
     runs: dict[str, list[RunInterval]] = defaultdict(list)
-    for run in corrected_run_intervals(incident):
-        if run.begin_us <= data.end_us:
+    for run in corrected_run_intervals(data):
+        if run.begin_us <= lane_data.end_us:
             runs[run.resource].append(run)
     members: dict[Container, list[str]] = defaultdict(list)
-    in_snapshot = (base_name(resource.id) for resource in incident.resources)
-    for name in dict.fromkeys([*in_snapshot, *runs, *data.marks]):  # the others in order of time
-        if name in runs or name in data.marks:
-            members[_container(incident, name)].append(name)
-    cloned = multi_node_resources(incident)
-    return [_container_lane(incident, container, names, cloned, runs, data) for container, names in members.items()]
+    in_snapshot = (base_name(resource.id) for resource in data.resources)
+    for name in dict.fromkeys([*in_snapshot, *runs, *lane_data.marks]):  # the others in order of time
+        if name in runs or name in lane_data.marks:
+            members[_container(data, name)].append(name)
+    cloned = multi_node_resources(data)
+    return [_container_lane(data, container, names, cloned, runs, lane_data) for container, names in members.items()]
 
 
-def _container(incident: Incident, name: str) -> Container:
+def _container(data: ClusterData, name: str) -> Container:
     """Return the outermost group or clone of a resource, or the resource itself."""
-    parents = parents_of(incident, name)
+    parents = parents_of(data, name)
     if parents:
         kind = "clone" if parents[-1].kind in CLONES else "group"
         return Container(parents[-1].id, kind)
-    state = next((instance for instance in states_of(incident, name) if instance.parent), None)
+    state = next((instance for instance in states_of(data, name) if instance.parent), None)
     if state is not None and state.parent is not None:
         kind = "clone" if state.id != name else "group"
         return Container(state.parent, kind)
@@ -78,55 +78,57 @@ def _container(incident: Incident, name: str) -> Container:
 
 
 def _container_lane(
-    incident: Incident,
+    data: ClusterData,
     container: Container,
     names: list[str],
     cloned: frozenset[str],
     runs: RunsByResource,
-    data: LaneData,
+    lane_data: LaneData,
 ) -> Lane:
     if container.kind == "resource" and container.name not in cloned:
-        return _single_lane(incident, container.name, runs.get(container.name, []), data)
+        return _single_lane(data, container.name, runs.get(container.name, []), lane_data)
     all_runs = [run for name in names for run in runs.get(name, [])]
-    marks = sorted((mark for name in names for mark in data.marks.get(name, [])), key=lambda mark: mark.time)
+    marks = sorted((mark for name in names for mark in lane_data.marks.get(name, [])), key=lambda mark: mark.time)
     if container.kind == "group" and not set(names) & cloned:
-        members = [_single_lane(incident, name, runs.get(name, []), data) for name in names]
-        bars = _group_lane_bars(_group_bars(all_runs, data.end_us, len(names)), members)
+        members = [_single_lane(data, name, runs.get(name, []), lane_data) for name in names]
+        bars = _group_lane_bars(_group_bars(all_runs, lane_data.end_us, len(names)), members)
         return Lane(container.name, "group", tuple(bars), tuple(_without_duplicate_decisions(marks)), tuple(members))
     members = [
-        lane for name in names for lane in _instance_lanes(name, runs.get(name, []), data, alone=len(names) == 1)
+        lane for name in names for lane in _instance_lanes(name, runs.get(name, []), lane_data, alone=len(names) == 1)
     ]
-    agent = agent_of(incident, names[0]) if len(names) == 1 else None
+    agent = agent_of(data, names[0]) if len(names) == 1 else None
     return Lane(
         name=container.name,
         kind="clone",
-        bars=tuple(_clone_bars(all_runs, data.end_us)),
+        bars=tuple(_clone_bars(all_runs, lane_data.end_us)),
         marks=tuple(marks),
         members=tuple(members),
         note=agent,
     )
 
 
-def _single_lane(incident: Incident, name: str, runs: Sequence[RunInterval], data: LaneData) -> Lane:
+def _single_lane(data: ClusterData, name: str, runs: Sequence[RunInterval], lane_data: LaneData) -> Lane:
     """Return the lane of a resource that should run on one node at a time."""
-    others = data.outage_bars.get(name, ())
+    others = lane_data.outage_bars.get(name, ())
     uncertain_bars = [bar for bar in others if bar.state == "possibly"]
-    running = _assign_tracks([*subtract_bars((_run_bar(run, data) for run in runs), uncertain_bars), *uncertain_bars])
+    running = _assign_tracks(
+        [*subtract_bars((_run_bar(run, lane_data) for run in runs), uncertain_bars), *uncertain_bars]
+    )
     bars = [*running, *subtract_bars((bar for bar in others if bar.state != "possibly"), uncertain_bars)]
     ordered = sorted(bars, key=lambda bar: (bar.state == "twice", bar.begin))
     return Lane(
         name=name,
         kind="resource",
         bars=tuple(ordered),
-        marks=tuple(data.marks.get(name, ())),
+        marks=tuple(lane_data.marks.get(name, ())),
         members=(),
-        note=agent_of(incident, name),
+        note=agent_of(data, name),
     )
 
 
-def _run_bar(run: RunInterval, data: LaneData) -> Bar:
-    end = data.end_us if run.end_us is None else min(run.end_us, data.end_us)
-    evidence = data.lines.get(run.source)
+def _run_bar(run: RunInterval, lane_data: LaneData) -> Bar:
+    end = lane_data.end_us if run.end_us is None else min(run.end_us, lane_data.end_us)
+    evidence = lane_data.lines.get(run.source)
     return Bar(instant(run.begin_us), instant(max(end, run.begin_us)), run.role.lower(), run.node, evidence=evidence)
 
 
@@ -154,15 +156,15 @@ def _stack_overlapping(bars: list[Bar]) -> Iterator[Bar]:
     yield from (bar._replace(tracks=len(last_of_track)) for bar in placed)
 
 
-def _instance_lanes(name: str, runs: Sequence[RunInterval], data: LaneData, *, alone: bool) -> Iterator[Lane]:
+def _instance_lanes(name: str, runs: Sequence[RunInterval], lane_data: LaneData, *, alone: bool) -> Iterator[Lane]:
     """Yield the lane of one member of a clone; if it is the only one, a lane for each node that ran it."""
     if not alone:
-        yield Lane(name, "clone", tuple(_clone_bars(runs, data.end_us)), tuple(data.marks.get(name, ())))
+        yield Lane(name, "clone", tuple(_clone_bars(runs, lane_data.end_us)), tuple(lane_data.marks.get(name, ())))
         return
     nodes = sorted({run.node for run in runs})
     for node in nodes:
-        bars = tuple(_run_bar(run, data) for run in runs if run.node == node)
-        marks = tuple(mark for mark in data.marks.get(name, ()) if ("node", node) in mark.words)
+        bars = tuple(_run_bar(run, lane_data) for run in runs if run.node == node)
+        marks = tuple(mark for mark in lane_data.marks.get(name, ()) if ("node", node) in mark.words)
         yield Lane(node, "instance", bars, marks, instance_of=name)
 
 
@@ -267,7 +269,7 @@ def _merge_adjacent(bars: Sequence[Bar]) -> list[Bar]:
     return merged
 
 
-def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list[Bar]]:
+def outage_bars(data: ClusterData, lines: Lines, end_us: int) -> dict[str, list[Bar]]:
     """Return when each resource ran nowhere, on two nodes at once, and possibly on a node, up to `end_us`."""
     bars: dict[str, list[Bar]] = defaultdict(list)
 
@@ -275,13 +277,13 @@ def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list
         if begin_us is not None and begin_us < end_us:
             bars[name].append(Bar(instant(begin_us), instant(min(until_us or end_us, end_us)), state, **more))
 
-    for name in history_of(incident).periods.keys() - multi_node_resources(incident):
-        for gap in corrected_downtimes(incident, gaps_of(incident, name)):
+    for name in history_of(data).periods.keys() - multi_node_resources(data):
+        for gap in corrected_downtimes(data, gaps_of(data, name)):
             add(name, gap.begin_us, gap.end_us, gap.kind)
-    for first, second in concurrent_runs(incident):
+    for first, second in concurrent_runs(data):
         until_us = min(first.end_us or end_us, second.end_us or end_us)
         add(first.resource, second.begin_us, until_us, "twice", quantity=2, evidence=lines.get(second.source))
-    for period in possibly_running_periods(incident):
+    for period in possibly_running_periods(data):
         add(
             period.resource,
             period.begin_us,

@@ -3,7 +3,7 @@
 from ha_report.audit.audit import audit_of
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.cluster.cluster_data import FileFacts
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.placement.cibs import ONLINE, history, operation, settings, started, state
 
 MONITOR = '<operations><op id="m" name="monitor" interval="10s"{}/></operations>'
@@ -73,14 +73,14 @@ def bundle(folder, text, files=None):
 
 def rehearsed(folder, text, files=None, systems=None):
     """Return the rehearsal; `systems` has the SystemFacts of nodes."""
-    with read_incident([bundle(folder, text, files)], None, lambda _line: None) as (incident, _):
-        incident.facts += [FileFacts("node01/cib.xml", node, None, facts) for node, facts in (systems or {}).items()]
-        return rehearsal_of(incident)
+    with read_cluster_data([bundle(folder, text, files)], None, lambda _line: None) as (data, _):
+        data.facts += [FileFacts("node01/cib.xml", node, None, facts) for node, facts in (systems or {}).items()]
+        return rehearsal_of(data)
 
 
 def audited(folder, text, files=None, deviations=()):
-    with read_incident([bundle(folder, text, files)], None, lambda _line: None) as (incident, _):
-        return audit_of(incident, deviations)
+    with read_cluster_data([bundle(folder, text, files)], None, lambda _line: None) as (data, _):
+        return audit_of(data, deviations)
 
 
 def told(rehearsal):

@@ -10,7 +10,7 @@ import pytest
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, results_of
 from tests.diagnosis.checks import cases_of_cluster as cluster
 from tests.diagnosis.checks import cases_of_services as services
-from tests.diagnosis.checks.healthy import cib, edit, incident_with
+from tests.diagnosis.checks.healthy import cib, data_with, edit
 
 SUBJECT_OF = {check: subject for subject in SUBJECTS for check in checks_in(subject)}
 NO_MONITORS = [edit("cib.xml", f'<op id="{name}-monitor" name="monitor" interval="10s"', f'<op id="{name}-start" name="start" interval="0"') for name in ("vip", "web")]  # fmt: skip
@@ -27,8 +27,8 @@ NEEDS_A_PERSON = re.compile(r"\b(?:edit|ID|cluster start)\b")  # or a running cl
 
 
 def fixes(folder, check, changes):
-    with incident_with(folder, *changes) as (incident, _):
-        return [step for result in results_of(incident, SUBJECT_OF[check], check) for step in result.fix]
+    with data_with(folder, *changes) as (data, _):
+        return [step for result in results_of(data, SUBJECT_OF[check], check) for step in result.fix]
 
 
 def form_of(command):

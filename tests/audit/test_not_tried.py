@@ -9,7 +9,7 @@ from ha_report.audit.audit import audit_of
 from ha_report.audit.fence_trial_plan import power_queries
 from ha_report.audit.last_success import device_success_sentences
 from ha_report.commands.main import main
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.results.audit import FenceTrial, FenceTrialResult, PreconditionState
 from reports.audit import page, sentences
 from tests.audit.clusters import ban, bundle, cib, corosync_conf, device, rehearsed, told
@@ -22,13 +22,13 @@ RESULT = (
 
 def reading(folder, text=LISTED, files=None):
     files = {"node01/corosync.conf": corosync_conf(), **(files or {})}
-    return read_incident([bundle(folder, text, files)], None, lambda _line: None)
+    return read_cluster_data([bundle(folder, text, files)], None, lambda _line: None)
 
 
 def audit_after(folder, answer=None, detail=""):
     trials = [FenceTrial("st", "node01", "node02", answer, detail)] if answer else []
-    with reading(folder) as (incident, _):
-        return audit_of(incident, trials=trials)
+    with reading(folder) as (data, _):
+        return audit_of(data, trials=trials)
 
 
 def ticks(audit):
@@ -65,8 +65,8 @@ def test_a_device_that_was_not_asked_stays_untried(tmp_path):
 
 def test_a_device_is_asked_on_another_node_that_may_use_it(tmp_path):
     text = cib(constraints=ban("node02", "st"), devices=device(pcmk_host_map="node01:7;node02:8"), count=3)
-    with reading(tmp_path, text) as (incident, _):
-        asked = {(row.target, row.plug, row.node) for row in power_queries(incident)}
+    with reading(tmp_path, text) as (data, _):
+        asked = {(row.target, row.plug, row.node) for row in power_queries(data)}
     assert asked == {("node01", "7", "node03"), ("node02", "8", "node03")}
 
 
@@ -80,8 +80,8 @@ def test_a_device_is_asked_on_another_node_that_may_use_it(tmp_path):
 )
 def test_a_device_has_as_much_time_as_for_a_fencing(own, properties, seconds, tmp_path):
     text = cib(devices=device(pcmk_host_list="node01 node02", **own), **properties)
-    with reading(tmp_path, text) as (incident, _):
-        assert {row.timeout_s for row in power_queries(incident)} == {seconds}
+    with reading(tmp_path, text) as (data, _):
+        assert {row.timeout_s for row in power_queries(data)} == {seconds}
 
 
 def test_a_move_has_the_age_of_the_last_run_on_the_spare(tmp_path):
@@ -124,6 +124,6 @@ def test_a_device_that_failed_is_not_credited_with_the_fencing_by_another(tmp_pa
         f"{head.format(3)}[212] targeting node02 using pdu returned 0\n"
         f"{head.format(3)}targeting node02 by node01 for pacemaker-controld.95@node01: OK (complete)\n"
     )
-    with reading(tmp_path, files={"node01/messages": log}) as (incident, _):
-        assert device_success_sentences(incident, "st").startswith("These files show no fencing by st.")
-        assert device_success_sentences(incident, "pdu").startswith("pdu last fenced a node")
+    with reading(tmp_path, files={"node01/messages": log}) as (data, _):
+        assert device_success_sentences(data, "st").startswith("These files show no fencing by st.")
+        assert device_success_sentences(data, "pdu").startswith("pdu last fenced a node")

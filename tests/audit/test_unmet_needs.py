@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from collectors.node.need_questions import calls_for
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.commands.main import main
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.audit.clusters import told
 from tests.support.long_cases import first_is_quick
 from tests.support.paths import ROOT
@@ -40,8 +40,8 @@ def edited(folder, *changes, bundle="healthy"):
 
 
 def problems(source):
-    with read_incident([str(source)], None, lambda _line: None) as (incident, _):
-        rehearsal = rehearsal_of(incident, with_resources=False)
+    with read_cluster_data([str(source)], None, lambda _line: None) as (data, _):
+        rehearsal = rehearsal_of(data, with_resources=False)
     return [" ".join((text, *problem.fix)) for text, problem in zip(told(rehearsal), rehearsal.problems, strict=True)]
 
 

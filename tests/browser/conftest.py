@@ -5,7 +5,7 @@ import pytest
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from reports.text.language import LANGUAGES
 from tests.browser import driver
 from tests.browser.pages import (
@@ -25,8 +25,8 @@ def pages(tmp_path_factory):
     for name, make in SAMPLES.items():
         written[name] = page_of(make(), folder / name.replace(" ", "-"))
     for name in demo.SAMPLES:
-        with read_incident((str(demo.path(name)),), None, lambda *_: None) as (incident, _):
-            diagnosed = incident, findings_of(incident)
+        with read_cluster_data((str(demo.path(name)),), None, lambda *_: None) as (data, _):
+            diagnosed = data, findings_of(data)
             for language in LANGUAGES:
                 page = page_of(diagnosed, folder / language / name, language, answers_of)
                 written[f"demo {name}" if language == "en" else f"demo {name}, {language}"] = page

@@ -11,9 +11,9 @@ from tests.reports.incidents import VERSION
 
 def page_of(diagnosed, folder, language="en", explain=lambda _: None):
     """Return the address of the page that tells of an incident and its findings."""
-    incident, findings = diagnosed
-    report = build_report(incident, findings, version=VERSION, answers=explain(incident))
-    return write_report(Mask(incident)(contents_of(incident, report)), folder, language=language).as_uri()
+    data, findings = diagnosed
+    report = build_report(data, findings, version=VERSION, answers=explain(data))
+    return write_report(Mask(data)(contents_of(data, report)), folder, language=language).as_uri()
 
 
 def found(browser, selector):

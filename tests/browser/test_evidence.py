@@ -5,7 +5,7 @@ from selenium.webdriver.common.by import By
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.browser.pages import found, lines, opened, page_of, screen, seen
 
 pytestmark = pytest.mark.browser
@@ -73,8 +73,8 @@ def test_a_link_in_the_header_opens_its_section(browser, pages):
 def without_ticket(tmp_path_factory):
     folder = tmp_path_factory.mktemp("ticket")
     (folder / "cib.xml").write_text(CIB)
-    with read_incident((str(folder / "cib.xml"),), None, lambda *_: None) as (incident, _):
-        return page_of((incident, findings_of(incident)), folder / "page", explain=answers_of)
+    with read_cluster_data((str(folder / "cib.xml"),), None, lambda *_: None) as (data, _):
+        return page_of((data, findings_of(data)), folder / "page", explain=answers_of)
 
 
 def test_why_it_runs_nowhere_lands_on_the_open_answer(no_scripts, without_ticket):

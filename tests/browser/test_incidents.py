@@ -9,7 +9,7 @@ from reports.write_report import write_report
 from tests.browser.axe import AXE, RUN
 from tests.browser.copies import CATCH, file_next_to
 from tests.browser.pages import found, lines_in_view, media, on_paper, opened, seen, texts
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 pytestmark = pytest.mark.browser
 HEADLINES = "#verdict :is(h1, .headline)"
@@ -17,8 +17,8 @@ HEADLINES = "#verdict :is(h1, .headline)"
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory):
-    with incident_of(demo.path("morning")) as incident:
-        return write_report(report_on(incident), tmp_path_factory.mktemp("incidents") / "page").as_uri()
+    with data_of(demo.path("morning")) as data:
+        return write_report(report_on(data), tmp_path_factory.mktemp("incidents") / "page").as_uri()
 
 
 def subjects(browser):

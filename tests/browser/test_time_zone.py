@@ -14,7 +14,7 @@ from ha_report.wording.phrases import format_time
 from tests.browser.pages import found, opened, page_of, seen, texts
 from tests.browser.timelines import drag, settled
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, nic_none
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 pytestmark = pytest.mark.browser
 TOKYO = timezone(timedelta(hours=9))
@@ -131,7 +131,7 @@ def test_a_bar_says_in_the_chosen_zone_since_when_a_resource_is_down(in_new_york
     folder.mkdir()
     (folder / "syslog").write_text(line.format("10", "start") + line.format("20", "stop") + LATER)
     (folder / "crm_mon.txt").write_text(STATUS)
-    with incident_of(folder) as made:
+    with data_of(folder) as made:
         address = page_of((made, findings_of(made)), tmp_path / "page")
     opened(in_new_york, address)
     for zone, hour in (("cluster", "02"), ("reader", "21")):

@@ -4,7 +4,7 @@ from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.common.by import By
 
 from tests.reports import incidents
-from tests.reports.incidents import HOSTILE, NO_ROUTE, event, incident, result
+from tests.reports.incidents import HOSTILE, NO_ROUTE, data, event, result
 from tests.reports.timeline.long_incidents import months
 
 
@@ -17,7 +17,7 @@ def hostile():
     ]
     events += [event(20, "x", kind="controller-state")]
     whole = incidents.hostile()
-    return incident(events, failed_operations=whole.failed_operations, nodes=whole.nodes)
+    return data(events, failed_operations=whole.failed_operations, nodes=whole.nodes)
 
 
 MADE = {
@@ -25,7 +25,7 @@ MADE = {
     "a month": lambda: (months(nodes=2, resources=3, days=30), []),
     "32 nodes": lambda: (months(nodes=32, resources=200, days=3), []),
     "hostile": lambda: (hostile(), []),
-    "nothing": lambda: (incidents.incident(), []),
+    "nothing": lambda: (incidents.data(), []),
 }
 
 

@@ -21,23 +21,23 @@ def of_snapshots(*snapshots):
 
 
 def test_snapshots_are_in_order_of_time_and_of_one_second_the_most_exact_is_last():
-    incident = of_snapshots(
+    data = of_snapshots(
         Snapshot("a", "cib", at(60)),
         Snapshot("b", "crm_mon-xml", at(0)),
         Snapshot("c", "crm_mon-text", at(0)),
         Snapshot("d", "cib", at(0)),
         Snapshot("e", "crm_mon-xml"),
     )
-    assert [snapshot.file for snapshot in incident.snapshots] == ["e", "d", "c", "b", "a"]
+    assert [snapshot.file for snapshot in data.snapshots] == ["e", "d", "c", "b", "a"]
 
 
 def test_the_nodes_are_those_of_crm_mon_though_a_cib_or_an_excerpt_is_later():
-    incident = of_snapshots(
+    data = of_snapshots(
         Snapshot("status", "crm_mon-text", at(0), nodes=RED),
         Snapshot("cib", "cib", at(60), nodes=BLUE),
         Snapshot("excerpt", "crm_mon-text", at(120)),
     )
-    assert incident.nodes == RED
+    assert data.nodes == RED
 
 
 def test_an_excerpt_without_nodes_gives_the_resources():
@@ -92,9 +92,9 @@ def test_an_instance_runs_by_its_role_or_while_it_has_a_node_and_is_not_stopped(
 
 
 def test_without_a_status_nodes_and_resources_are_listed_by_name(read):
-    incident = read(start(0, "web", "red"), start(5, "web", "blue"), start(9, "db", "red"))
-    assert [node.name for node in incident.nodes] == ["blue", "red"]
-    assert [(state.id, state.node) for state in incident.resources] == [("db", "red"), ("web", "blue"), ("web", "red")]
+    data = read(start(0, "web", "red"), start(5, "web", "blue"), start(9, "db", "red"))
+    assert [node.name for node in data.nodes] == ["blue", "red"]
+    assert [(state.id, state.node) for state in data.resources] == [("db", "red"), ("web", "blue"), ("web", "red")]
 
 
 @pytest.mark.parametrize(("rc", "role"), [(0, "Started"), (7, None), (8, "Promoted")])
@@ -138,15 +138,15 @@ def test_without_a_status_quorum_is_what_was_logged_last(read, text, quorum):
 
 
 def test_what_happened_with_the_first_line_of_the_logs_is_neither_older_nor_outdated(read):
-    incident = read(start(0), stop(10), start(20))
-    assert [is_older_than_logs(incident, time_us) for time_us in (at(0) - 1, at(0))] == [True, False]
-    assert not is_outdated(incident, NO_ROUTE._replace(resource="web", time=BEGIN))
-    assert not is_outdated(incident, NO_ROUTE._replace(resource="web", time=None))
+    data = read(start(0), stop(10), start(20))
+    assert [is_older_than_logs(data, time_us) for time_us in (at(0) - 1, at(0))] == [True, False]
+    assert not is_outdated(data, NO_ROUTE._replace(resource="web", time=BEGIN))
+    assert not is_outdated(data, NO_ROUTE._replace(resource="web", time=None))
 
 
 def test_lines_that_stand_where_they_stood_can_still_be_quoted(read):
-    incident = with_original_lines(read(start(0)))
-    assert incident.quotes.evidence(Source("messages", 1)).text == start(0).rstrip()
+    data = with_original_lines(read(start(0)))
+    assert data.quotes.evidence(Source("messages", 1)).text == start(0).rstrip()
 
 
 def line_map(*originals):

@@ -4,7 +4,7 @@ from datetime import datetime, timezone
 
 from ha_report.commands.collect_differences_and_description import write_differences
 from ha_report.files.bundle_format import Manifest, NodeRecord
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 
 NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
 COROSYNC = "totem {{\n\tversion: 2\n\ttoken: {token}\n}}\nnodelist {{\n\tnode {{\n\t\tname: node01\n\t}}\n}}\n"
@@ -33,8 +33,8 @@ def test_a_setting_that_differs_is_shown_and_what_changes_all_the_time_is_not(tm
     assert "node03 differs" not in text
     assert "    -\ttoken: 1000\n    +\ttoken: 3000\n" in text
     assert "cib.xml: the same on node01, node02" in text
-    with read_incident([str(tmp_path)], None, lambda _: None) as (incident, _):
-        [entry] = [entry for entry in incident.inputs if entry.path == "differences.txt"]
+    with read_cluster_data([str(tmp_path)], None, lambda _: None) as (data, _):
+        [entry] = [entry for entry in data.inputs if entry.path == "differences.txt"]
     assert entry.format is None
 
 

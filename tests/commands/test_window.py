@@ -9,7 +9,7 @@ from click.testing import CliRunner
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.times import microseconds
 
 RESULT = (
@@ -24,9 +24,9 @@ def log_of(times, offset="+00:00", first=0):
 
 
 def failed(source, begin, end=None):
-    with read_incident([str(source)], None, lambda _: None, AskedWindow(begin, end)) as (incident, _):
-        assert all(finding.evidence for finding in findings_of(incident))
-        return [failure.resource for failure in incident.failed_operations]
+    with read_cluster_data([str(source)], None, lambda _: None, AskedWindow(begin, end)) as (data, _):
+        assert all(finding.evidence for finding in findings_of(data))
+        return [failure.resource for failure in data.failed_operations]
 
 
 @pytest.mark.parametrize("offset", ["+00:00", "+09:00"])
@@ -89,5 +89,5 @@ def test_times_of_day_in_the_wrong_order_are_a_wrong_command_line(tmp_path):
 def test_reading_reports_its_progress_up_to_the_last_byte(tmp_path):
     sizes = [(tmp_path / name).write_text(log_of(TIMES)) for name in ("a.log", "b.log")]
     told = []
-    with read_incident([str(tmp_path)], None, lambda _: None, on_read=lambda *step: told.append(step)):
+    with read_cluster_data([str(tmp_path)], None, lambda _: None, on_read=lambda *step: told.append(step)):
         assert told == [(0, sum(sizes)), (sizes[0], sum(sizes)), (sum(sizes), sum(sizes))]

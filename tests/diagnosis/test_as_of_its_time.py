@@ -13,7 +13,7 @@ from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.times import microseconds
 from tests.diagnosis.causes import two_nodes
-from tests.support.cluster_data import diagnosed, incident_of
+from tests.support.cluster_data import data_of, diagnosed
 from tests.support.paths import ROOT
 
 STATUS = """\
@@ -64,12 +64,12 @@ def test_a_timeout_and_a_parameter_are_those_before_the_repair(tmp_path):
     cluster.epoch, cluster.timeout, cluster.state = 6, "120s", "/run/new"
     cluster.schedule(1)
     cluster.write()
-    with incident_of(tmp_path) as incident:
-        finding = findings_of(incident)[0]
+    with data_of(tmp_path) as data:
+        finding = findings_of(data)[0]
         assert "timed out after 30 s" in finding.title
         assert "timeout=60" not in " ".join(finding.remedy), "that would undo the repair"
-        assert parameters_at(incident, "r_0", microseconds(finding.time)) == {"state": "/run/old"}
-        assert parameters_at(incident, "r_0", microseconds(cluster.now)) == {"state": "/run/new"}
+        assert parameters_at(data, "r_0", microseconds(finding.time)) == {"state": "/run/old"}
+        assert parameters_at(data, "r_0", microseconds(cluster.now)) == {"state": "/run/new"}
 
 
 @pytest.mark.parametrize(("then", "now"), [(1, 5), (5, 1)])
@@ -82,8 +82,8 @@ def test_a_failure_bans_by_the_threshold_of_its_time(tmp_path, then, now):
     cluster.epoch, cluster.threshold = 6, now
     cluster.schedule(1)
     cluster.write()
-    with incident_of(tmp_path) as incident:
-        assert bool(facts_of(incident, FactKind.BANNED)) == (then == 1)
+    with data_of(tmp_path) as data:
+        assert bool(facts_of(data, FactKind.BANNED)) == (then == 1)
 
 
 def test_a_fence_device_that_starts_again_at_once_had_no_wrong_password(tmp_path):
@@ -152,8 +152,8 @@ def test_a_default_threshold_is_that_of_the_failures_time(tmp_path, then, now):
     cluster.schedule(1)
     cluster.fail(1)
     cluster.repair(threshold(now))
-    with incident_of(tmp_path) as incident:
-        assert bool(facts_of(incident, FactKind.BANNED)) == (then == 1)
+    with data_of(tmp_path) as data:
+        assert bool(facts_of(data, FactKind.BANNED)) == (then == 1)
 
 
 @pytest.mark.parametrize(("then", "now"), [("false", "true"), ("true", "false")])

@@ -16,7 +16,7 @@ from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Claim, Depth, Finding
 from tests.support.all_cases import each_case
-from tests.support.cluster_data import DATA, copied, incident_of
+from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.growth import grows_evenly
 from tests.support.small_cases import FOLDERS
 
@@ -27,65 +27,65 @@ PLAIN = Finding("start-failed", "error", "likely", "a title", "a cause", resourc
 @pytest.fixture
 def failed():
     """An incident with one failed operation, and the line that tells of it."""
-    with copied(DATA / "promote-failed" / "positive") as folder, incident_of(folder) as incident:
-        source = incident.failed_operations[0].sources[0]
-        yield incident, Evidence(source.file, source.line, incident.quotes.evidence(source).text)
+    with copied(DATA / "promote-failed" / "positive") as folder, data_of(folder) as data:
+        source = data.failed_operations[0].sources[0]
+        yield data, Evidence(source.file, source.line, data.quotes.evidence(source).text)
 
 
-def diagnosed_with(monkeypatch, incident, *findings):
+def diagnosed_with(monkeypatch, data, *findings):
     """Return what the engine makes of `findings`, as if rules had made them."""
     rows = {rule.id: rule for rule in rules()}
     made = [rows[finding.rule]._replace(find=lambda *_, finding=finding: iter([finding])) for finding in findings]
     monkeypatch.setattr(engine, "rules", lambda: tuple(made))
-    return [finding._replace(claim=Claim(), parts=()) for finding in findings_of(incident)]
+    return [finding._replace(claim=Claim(), parts=()) for finding in findings_of(data)]
 
 
 def test_of_two_causes_of_one_failure_the_surer_stays(monkeypatch, failed):
-    incident, line = failed
+    data, line = failed
     likely = PLAIN._replace(evidence=(line,))
     certain = likely._replace(rule="promote-failed", confidence="certain")
-    assert diagnosed_with(monkeypatch, incident, likely, certain) == [certain]
+    assert diagnosed_with(monkeypatch, data, likely, certain) == [certain]
 
 
 def test_a_proved_failure_with_an_open_cause_stays_before_a_likely_one_and_is_shown_as_likely(monkeypatch, failed):
-    incident, line = failed
+    data, line = failed
     likely = PLAIN._replace(evidence=(line,))
     proved = likely._replace(rule="promote-failed", confidence=CAUSE_UNKNOWN)
-    assert diagnosed_with(monkeypatch, incident, likely, proved) == [proved._replace(confidence="likely")]
+    assert diagnosed_with(monkeypatch, data, likely, proved) == [proved._replace(confidence="likely")]
 
 
 def test_an_open_cause_does_not_move_a_finding_down(monkeypatch, failed):
-    incident, _ = failed
+    data, _ = failed
     first = PLAIN._replace(rule="node-lost", confidence=CAUSE_UNKNOWN)
     later = PLAIN._replace(confidence="certain", time=NOON + timedelta(minutes=5))
-    assert diagnosed_with(monkeypatch, incident, later, first) == [first._replace(confidence="likely"), later]
+    assert diagnosed_with(monkeypatch, data, later, first) == [first._replace(confidence="likely"), later]
 
 
 def test_unexplained_gives_way_even_to_what_is_only_possible(monkeypatch, failed):
-    incident, line = failed
+    data, line = failed
     unexplained = PLAIN._replace(rule="unexplained", confidence="certain", evidence=(line,))
     possible = PLAIN._replace(confidence="possible", evidence=(line,))
-    assert diagnosed_with(monkeypatch, incident, unexplained, possible) == [possible]
+    assert diagnosed_with(monkeypatch, data, unexplained, possible) == [possible]
 
 
 def test_a_warning_explains_no_failure(monkeypatch, failed):
-    incident, line = failed
+    data, line = failed
     warning = PLAIN._replace(severity="warning", confidence="certain", evidence=(line,))
     error = PLAIN._replace(evidence=(line,))
-    assert diagnosed_with(monkeypatch, incident, warning, error) == [error, warning]
+    assert diagnosed_with(monkeypatch, data, warning, error) == [error, warning]
 
 
 def test_causes_of_different_things_stay_two_stories_the_earlier_first(monkeypatch, failed):
-    incident, _ = failed
+    data, _ = failed
     later = PLAIN._replace(rule="node-lost", time=NOON + timedelta(minutes=5))
-    assert diagnosed_with(monkeypatch, incident, later, PLAIN) == [PLAIN, later]
+    assert diagnosed_with(monkeypatch, data, later, PLAIN) == [PLAIN, later]
 
 
 def test_what_happened_stands_before_what_may_happen(monkeypatch, failed):
-    incident, _ = failed
+    data, _ = failed
     risk = PLAIN._replace(rule="risky-configuration", severity="warning", confidence="certain")
     shutdown = PLAIN._replace(rule="node-shutdown", severity="notice")
-    assert diagnosed_with(monkeypatch, incident, risk, shutdown) == [shutdown, risk]
+    assert diagnosed_with(monkeypatch, data, risk, shutdown) == [shutdown, risk]
 
 
 WARNING = PLAIN._replace(rule="clock-skew", severity="warning", resource=None, node=None)
@@ -98,8 +98,8 @@ def degraded(tmp_path):
         "Online: [ node01 ]\nOFFLINE: [ node02 ]\n\nFull List of Resources:\n"
         "  * r_web\t(ocf:heartbeat:Dummy):\t Started node01\n  * r_db\t(ocf:heartbeat:Dummy):\t Stopped\n"
     )
-    with incident_of(tmp_path) as incident:
-        yield incident
+    with data_of(tmp_path) as data:
+        yield data
 
 
 @pytest.mark.parametrize(
@@ -155,12 +155,12 @@ def test_links_name_rules_symptoms_and_tests_that_exist():
 
 
 def test_the_trace_shows_each_claim_with_its_edges_and_why_it_led_or_lost(monkeypatch, failed):
-    incident, line = failed
+    data, line = failed
     likely = PLAIN._replace(evidence=(line,))
     certain = likely._replace(rule="promote-failed", confidence="certain", title="the surer one")
-    diagnosed_with(monkeypatch, incident, likely, certain, WARNING)
-    diagnosis = diagnosis_of(incident)
-    lines = [line for line in trace_of(incident, diagnosis, diagnosis.claims) if line.startswith(("#", "  e", "  re"))]
+    diagnosed_with(monkeypatch, data, likely, certain, WARNING)
+    diagnosis = diagnosis_of(data)
+    lines = [line for line in trace_of(data, diagnosis, diagnosis.claims) if line.startswith(("#", "  e", "  re"))]
     assert lines == [
         "#2 promote-failed: the surer one",
         "  edge: #2 explains the same failure better than #1",
@@ -185,35 +185,33 @@ def test_show_prints_the_trace_without_secrets(tmp_path):
 
 
 def test_a_node_that_is_lost_again_and_again_is_one_finding_with_its_count(monkeypatch, failed):
-    incident, _ = failed
+    data, _ = failed
     losses = [PLAIN._replace(rule="node-lost", time=NOON + timedelta(minutes=number)) for number in range(7)]
-    [finding] = diagnosed_with(monkeypatch, incident, *losses)
+    [finding] = diagnosed_with(monkeypatch, data, *losses)
     assert finding.cause == "a cause It happened 7 times."
     assert finding.time == losses[-1].time
 
 
 def test_a_failure_that_repeats_is_one_finding_with_its_count():
-    with copied(DATA / "promote-failed" / "positive") as folder, incident_of(folder) as incident:
-        [once] = incident.failed_operations
+    with copied(DATA / "promote-failed" / "positive") as folder, data_of(folder) as data:
+        [once] = data.failed_operations
         again = [once._replace(time=once.time + timedelta(seconds=number)) for number in range(334)]
         [finding] = [
-            finding
-            for finding in findings_of(replace(incident, failed_operations=again))
-            if finding.severity == "error"
+            finding for finding in findings_of(replace(data, failed_operations=again)) if finding.severity == "error"
         ]
     assert "failed on node01 334 times" in finding.cause
 
 
 def test_the_same_question_has_the_same_answer(failed):
-    incident, _ = failed
-    assert findings_of(incident) == findings_of(incident)
+    data, _ = failed
+    assert findings_of(data) == findings_of(data)
 
 
 @each_case(name for name in FOLDERS if name.startswith("rules/"))
 @pytest.mark.long
 def test_a_rule_speaks_in_its_own_name(case):
     [rule] = [rule for rule in rules() if rule.id == case.name.split("/")[1]]
-    assert {finding.rule for finding in rule(case.incident)} <= {rule.id}
+    assert {finding.rule for finding in rule(case.data)} <= {rule.id}
 
 
 def test_rules_have_names_of_their_own():
@@ -221,13 +219,13 @@ def test_rules_have_names_of_their_own():
     assert len(names) == len(set(names))
 
 
-def repeated(incident, times):
+def repeated(data, times):
     """Return an incident that happened again and again, an hour apart."""
     events = sorted(
         (
             event._replace(time_us=event.time_us + number * 3_600_000_000)
             for number in range(times)
-            for event in incident.event_rows
+            for event in data.event_rows
             if event.time_us is not None
         ),
         key=lambda event: (event.time_us, event.file, event.line),
@@ -235,16 +233,16 @@ def repeated(incident, times):
     operations = [
         failure._replace(time=failure.time + timedelta(hours=number))
         for number in range(times)
-        for failure in incident.failed_operations
+        for failure in data.failed_operations
     ]
-    return replace(incident, event_rows=events, failed_operations=operations)
+    return replace(data, event_rows=events, failed_operations=operations)
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("case", ["fencing-failed/positive", "split-brain/positive", "ipaddr2-no-route/positive"])
 def test_the_time_of_a_diagnosis_grows_with_the_events_and_no_faster(case):
-    with copied(DATA / case) as folder, incident_of(folder) as incident:
-        assert grows_evenly(lambda times: findings_of(repeated(incident, times)), 4_000 // len(incident.event_rows))
+    with copied(DATA / case) as folder, data_of(folder) as data:
+        assert grows_evenly(lambda times: findings_of(repeated(data, times)), 4_000 // len(data.event_rows))
 
 
 def test_of_a_snapshot_alone_what_still_fails_comes_first(tmp_path):
@@ -254,5 +252,5 @@ def test_of_a_snapshot_alone_what_still_fails_comes_first(tmp_path):
         "  * r_old 10s-interval monitor on node01 returned 'error' at Mon Nov 23 01:00:00 2026\n"
         "  * r_now 10s-interval monitor on node01 returned 'error' at Mon Nov 23 02:00:00 2026\n"
     )
-    with incident_of(tmp_path) as incident:
-        assert [finding.resource for finding in findings_of(incident)] == ["r_now", "r_old"]
+    with data_of(tmp_path) as data:
+        assert [finding.resource for finding in findings_of(data)] == ["r_now", "r_old"]

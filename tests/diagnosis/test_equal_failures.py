@@ -8,7 +8,7 @@ from benchmarks.generate import generate
 from benchmarks.growing import Cluster
 from ha_report.diagnosis.engine import diagnosis_of
 from ha_report.diagnosis.findings import equal_failures
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 DAY = timedelta(days=1)
 COMPARED = " The first and the latest were investigated; the others have the same result and messages."
@@ -23,8 +23,8 @@ def diagnosis_after(folder, times, lines=None):
             cluster.log("node01", *lines[day], after_ms=DAY // timedelta(milliseconds=1) - 2000)
         cluster.fail(1, DAY)
     cluster.write()
-    with incident_of(folder) as incident:
-        return diagnosis_of(incident)
+    with data_of(folder) as data:
+        return diagnosis_of(data)
 
 
 def compared_days(diagnosis):
@@ -72,8 +72,8 @@ def test_all_are_explained_if_the_first_and_the_latest_have_different_causes(tmp
 def test_failures_that_come_in_pairs_with_two_causes_are_compared_too(tmp_path):
     """In each round of the generated log, r_quiet is killed in one start and fails silently in another."""
     generate("syslog", 16 << 20, tmp_path / "log", piece=1 << 20, cluster_lines=1500, a_second=1)
-    with incident_of(tmp_path) as incident:
+    with data_of(tmp_path) as data:
         claims = [
-            each for each in diagnosis_of(incident).claims if (each.rule, each.resource) == ("start-failed", "r_quiet")
+            each for each in diagnosis_of(data).claims if (each.rule, each.resource) == ("start-failed", "r_quiet")
         ]
     assert any(tested.kind == "compared" for each in claims for tested in each.claim.tested)

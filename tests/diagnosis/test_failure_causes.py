@@ -12,6 +12,6 @@ def test_a_failure_that_no_finding_quotes_has_the_words_of_the_agent(tmp_path):
     log = "".join(daily.replace("11-23", f"11-{day}") for day in range(10, 23))
     reason = Reason("node-standby-after-failure", "node02 is in standby", resource="books", node="node02")
     answer = PlacementAnswer("books", "node02", NodeVerdict.MAY_NOT_RUN, role=None, stays=False, reasons=(reason,))
-    with opener(tmp_path)(log) as incident:
-        [explained] = with_failure_causes(incident, [answer], failures(incident)[6].time_us)
+    with opener(tmp_path)(log) as data:
+        [explained] = with_failure_causes(data, [answer], failures(data)[6].time_us)
     assert [cause.text for cause in explained.reasons[0].because] == ["The agent reported: the ledger is locked"]

@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.rules.setup.known_issues import DETECTORS
 from ha_report.knowledge.affected_versions import best_release, issues_of
 from ha_report.knowledge.base import daemon_symptoms
-from tests.support.cluster_data import diagnosed, incident_of
+from tests.support.cluster_data import data_of, diagnosed
 
 REPEATED_REASON = """\
 Failed Resource Actions:
@@ -31,14 +31,14 @@ def daemon_row(**changes):
 
 def test_the_sign_of_a_repeated_exit_reason_is_the_later_failure(tmp_path):
     (tmp_path / "status.txt").write_text(REPEATED_REASON)
-    with incident_of(tmp_path) as incident:
-        assert [proof.line for proof in DETECTORS["K-8"](incident)] == [3]
+    with data_of(tmp_path) as data:
+        assert [proof.line for proof in DETECTORS["K-8"](data)] == [3]
 
 
 def test_a_node_that_is_pending_or_unclean_is_not_up(tmp_path):
     (tmp_path / "status.txt").write_text(NODES)
-    with incident_of(tmp_path) as incident:
-        assert [name for name in ("red", "blue", "green") if is_online(incident, name)] == ["red"]
+    with data_of(tmp_path) as data:
+        assert [name for name in ("red", "blue", "green") if is_online(data, name)] == ["red"]
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from reports.content.build_report import build_report
-from tests.support.cluster_data import incident_of, set_date
+from tests.support.cluster_data import data_of, set_date
 
 STATUS = """Cluster Summary:
   * Stack: corosync
@@ -58,8 +58,8 @@ def report_on(tmp_path):
         for name, text in files.items():
             (tmp_path / name).write_text(text)
         set_date(tmp_path)
-        with incident_of(tmp_path) as incident:
-            return build_report(incident, findings_of(incident), version="0")
+        with data_of(tmp_path) as data:
+            return build_report(data, findings_of(data), version="0")
 
     return report
 

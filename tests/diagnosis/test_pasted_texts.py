@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.history.service_state import service_state
-from tests.support.cluster_data import diagnosed, incident_of
+from tests.support.cluster_data import data_of, diagnosed
 
 RESULT = (
     "crmd:   notice: process_lrm_event:\tResult of promote operation for p_db on node1: 1 (unknown error) | call=101"
@@ -324,8 +324,8 @@ def test_a_clone_that_the_status_names_alone_does_not_run_twice(tmp_path):
         "     Slaves: [ node02 ]",
         "ms ms_data g_data",
     )
-    with incident_of(tmp_path) as incident:
-        assert {outage.trouble for outage in service_state(incident).outages} <= {"not monitored"}
+    with data_of(tmp_path) as data:
+        assert {outage.trouble for outage in service_state(data).outages} <= {"not monitored"}
 
 
 def test_a_fence_agent_that_was_run_by_hand_is_known_by_its_command(tmp_path):
@@ -338,8 +338,8 @@ def test_a_fence_agent_that_was_run_by_hand_is_known_by_its_command(tmp_path):
 def test_an_error_of_the_shell_in_a_script_of_haresources_needs_no_other_line(tmp_path):
     paste = tmp_path / "paste.txt"
     paste.write_text("/etc/ha.d/resource.d/drbddisk: line 12: drbdadm: command not found\n")
-    with incident_of(paste) as incident:
-        assert findings_of(incident)[0].symptom == "agent-no-program"
+    with data_of(paste) as data:
+        assert findings_of(data)[0].symptom == "agent-no-program"
 
 
 def test_a_part_of_the_configuration_does_not_prove_that_there_is_no_fence_device(tmp_path):

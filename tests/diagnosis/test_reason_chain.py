@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from reports.exports.nagios_and_prometheus import PluginStatus, status_of
 from reports.summary.build_summary import build_summary
 from tests.diagnosis.attribute_rules import agent, below, everywhere, measured, rule
@@ -44,8 +44,8 @@ def report(tmp_path):
     def read(text, **files):
         for name, content in {"cib.xml": text, **files}.items():
             (tmp_path / name).write_text(content)
-        with read_incident([str(tmp_path)], None, lambda _line: None) as (incident, _):
-            return build_summary(incident, findings_of(incident), version="0"), repr(answers_of(incident))
+        with read_cluster_data([str(tmp_path)], None, lambda _line: None) as (data, _):
+            return build_summary(data, findings_of(data), version="0"), repr(answers_of(data))
 
     return read
 

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.findings import state_clauses
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 STATUS = """\
 Cluster Summary:
@@ -36,21 +36,21 @@ Full List of Resources:
 )
 def test_a_state_needs_a_fact_for_each_name(tmp_path, clause, name, with_fact, without_fact):
     (tmp_path / "status.txt").write_text(STATUS)
-    with incident_of(tmp_path) as incident:
-        assert clause(incident, [name]) == with_fact
-        assert clause(incident, [name, "other"]) == without_fact
+    with data_of(tmp_path) as data:
+        assert clause(data, [name]) == with_fact
+        assert clause(data, [name, "other"]) == without_fact
 
 
 def test_without_a_fact_the_cluster_is_not_said_to_be_split_or_without_quorum(tmp_path):
     (tmp_path / "status.txt").write_text(STATUS)
-    with incident_of(tmp_path) as incident:
-        assert state_clauses.split_clause(incident, ["red", "blue"]) == "red and blue last reported separate clusters"
-        assert state_clauses.no_quorum_clause(incident, "red") == "red last reported no quorum"
-        assert state_clauses.outside_clause(incident, "other") == "other is up, but nothing shows it in the cluster"
-        assert state_clauses.despite_running(incident, "It failed", "web") == "It failed"
+    with data_of(tmp_path) as data:
+        assert state_clauses.split_clause(data, ["red", "blue"]) == "red and blue last reported separate clusters"
+        assert state_clauses.no_quorum_clause(data, "red") == "red last reported no quorum"
+        assert state_clauses.outside_clause(data, "other") == "other is up, but nothing shows it in the cluster"
+        assert state_clauses.despite_running(data, "It failed", "web") == "It failed"
 
 
 def test_the_node_of_a_partition_without_quorum_has_none(tmp_path):
     (tmp_path / "status.txt").write_text(STATUS.replace("with quorum", "WITHOUT quorum"))
-    with incident_of(tmp_path) as incident:
-        assert state_clauses.no_quorum_clause(incident, "red") == "red has no quorum"
+    with data_of(tmp_path) as data:
+        assert state_clauses.no_quorum_clause(data, "red") == "red has no quorum"

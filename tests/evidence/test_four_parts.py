@@ -23,8 +23,8 @@ CONFIG = "/etc/shop/main.conf"
 
 def evidence(folder, rows, files=None):
     files = {"node01/syslog": sorted(rows), "node02/syslog": started(9, "node02")[:1], **(files or {})}
-    with logs(folder, files) as incident:
-        return evidence_of(incident, trouble_of_failure(incident, failures(incident)[0]))
+    with logs(folder, files) as data:
+        return evidence_of(data, trouble_of_failure(data, failures(data)[0]))
 
 
 def texts(clues):
@@ -59,8 +59,8 @@ def test_an_error_that_the_agent_logs_at_a_good_start_is_not_the_headline(tmp_pa
         files["node01/syslog"][:0] = sorted([*GOOD_RUN, line(1, usual)])
     else:
         files["node01/last_starts.txt"] = ["# ha-report: last-starts", "==> shop", line(-9000, usual)]
-    with logs(tmp_path, files) as incident:
-        assert findings_of(incident)[0].title.endswith("the drawer is jammed")
+    with logs(tmp_path, files) as data:
+        assert findings_of(data)[0].title.endswith("the drawer is jammed")
 
 
 def test_a_first_monitor_that_comes_late_looks_back_to_the_start(tmp_path):
@@ -204,6 +204,6 @@ def test_a_lost_node_has_its_last_unusual_line(tmp_path):
 
 def test_every_failed_resource_has_its_evidence(tmp_path):
     results = (f"{CONTROLLER} Result of start operation for app{number} on node01: error" for number in range(35))
-    with logs(tmp_path, {"node01/syslog": [line(second, text) for second, text in enumerate(results)]}) as incident:
-        findings = with_evidence(incident, findings_of(incident))
+    with logs(tmp_path, {"node01/syslog": [line(second, text) for second, text in enumerate(results)]}) as data:
+        findings = with_evidence(data, findings_of(data))
     assert len({finding.resource for finding in findings if finding.observed}) == 35

@@ -11,8 +11,8 @@ CONFIGURATION = (
 )
 
 
-def impact(incident):
-    return [part for part in findings_of(incident)[0].parts if part.aspect is Aspect.IMPACT]
+def impact(data):
+    return [part for part in findings_of(data)[0].parts if part.aspect is Aspect.IMPACT]
 
 
 def test_a_resource_that_needs_the_failed_one_is_affected_and_a_bystander_is_not(read):
@@ -56,8 +56,8 @@ def test_bans_from_two_nodes_are_one_sentence(read):
 def test_a_ticket_names_the_agent_and_has_what_the_kernel_of_that_node_said_before(read):
     kernel = [line(80, "red", "kernel", "sd 2:0:0:1: alua: port group 01"), line(81, "blue", "kernel", "eth7: renamed")]
     noise = [line(90, "red", "cron", f"job {number}") for number in range(9)]
-    incident = read(*kernel, *noise, result(100, "start", 1), files={"crm_mon.txt": status(row("web", "Stopped"))})
-    text = ticket.render(build_report(incident, findings_of(incident), version="0"))
+    data = read(*kernel, *noise, result(100, "start", 1), files={"crm_mon.txt": status(row("web", "Stopped"))})
+    text = ticket.render(build_report(data, findings_of(data), version="0"))
     assert "ocf:heartbeat:apache" in text.partition("Agent: web")[2].partition("\n")[0].replace("\\", "")
     assert "alua: port group 01" in text
     assert "eth7" not in text

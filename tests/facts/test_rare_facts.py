@@ -51,7 +51,7 @@ CASES = {
 @pytest.mark.parametrize("expected", CASES)
 def test_a_fact_has_its_sentence(read, expected):
     kind, files = CASES[expected]
-    incident = read(files=files)
-    facts = facts_of(incident, kind)
-    statements = describe_start(incident, facts, None), describe_state(facts, None), describe_end(facts, None)
+    data = read(files=files)
+    facts = facts_of(data, kind)
+    statements = describe_start(data, facts, None), describe_state(facts, None), describe_end(facts, None)
     assert expected in [statement.text for statement in statements if statement]

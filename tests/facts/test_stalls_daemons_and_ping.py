@@ -30,28 +30,28 @@ def ping(second, before, after):
     return line(second, "red", "pacemaker-attrd", f"notice: Setting pingd[red]: {before} -> {after}")
 
 
-def periods(incident, kind):
-    return [(seconds(fact.time_us), fact.end and seconds(fact.end.latest_us)) for fact in facts_of(incident, kind)]
+def periods(data, kind):
+    return [(seconds(fact.time_us), fact.end and seconds(fact.end.latest_us)) for fact in facts_of(data, kind)]
 
 
 def test_overlapping_reports_are_one_stall_that_began_before_they_were_logged(read):
-    incident = read(paused(20, 5000), paused(23, 8000), paused(60, 900), paused(90, 2000))
-    assert periods(incident, FactKind.STALLED) == [(15, 23), (88, 90)]
+    data = read(paused(20, 5000), paused(23, 8000), paused(60, 900), paused(90, 2000))
+    assert periods(data, FactKind.STALLED) == [(15, 23), (88, 90)]
 
 
 def test_corosync_can_die_again_after_each_start(read):
-    incident = read(lost_corosync(10), lost_corosync(14), stack_started(30, "red"), lost_corosync(50))
-    assert periods(incident, FactKind.DAEMON_DIED) == [(10, 10), (50, 50)]
+    data = read(lost_corosync(10), lost_corosync(14), stack_started(30, "red"), lost_corosync(50))
+    assert periods(data, FactKind.DAEMON_DIED) == [(10, 10), (50, 50)]
 
 
 def test_a_clean_stop_before_the_last_start_does_not_hide_a_death(read):
-    incident = read(stack_stopped(10, "red"), stack_started(30, "red"), lost_corosync(50))
-    assert periods(incident, FactKind.DAEMON_DIED) == [(50, 50)]
+    data = read(stack_stopped(10, "red"), stack_started(30, "red"), lost_corosync(50))
+    assert periods(data, FactKind.DAEMON_DIED) == [(50, 50)]
 
 
 def test_a_ping_target_is_lost_while_the_attribute_is_zero_but_not_by_its_initial_value(read):
-    incident = read(ping(0, "(unset)", 0), ping(10, 0, 1), ping(20, 1, 0), ping(30, 0, 1), ping(40, 1, 0))
-    assert periods(incident, FactKind.PING_LOST) == [(20, 30), (40, None)]
+    data = read(ping(0, "(unset)", 0), ping(10, 0, 1), ping(20, 1, 0), ping(30, 0, 1), ping(40, 1, 0))
+    assert periods(data, FactKind.PING_LOST) == [(20, 30), (40, None)]
 
 
 def test_the_ping_target_of_a_node_that_has_left_is_not_said_to_be_lost_now(read):
@@ -60,16 +60,16 @@ def test_the_ping_target_of_a_node_that_has_left_is_not_said_to_be_lost_now(read
 
 
 def test_a_second_split_within_a_minute_is_a_fact_of_its_own(read):
-    incident = read(split(10), rejoined(25), split(40), rejoined(55))
-    assert periods(incident, FactKind.SPLIT) == [(10, 25), (40, 55)]
+    data = read(split(10), rejoined(25), split(40), rejoined(55))
+    assert periods(data, FactKind.SPLIT) == [(10, 25), (40, 55)]
 
 
 def test_the_loss_of_quorum_belongs_to_the_last_node_that_left(read):
-    incident = read(lost(10, "blue"), lost(16, "green"), controller(16, "red", "Quorum lost"))
-    assert [each.node for each in episodes(incident).values() if quorum_lost_in(incident, each)] == ["green"]
+    data = read(lost(10, "blue"), lost(16, "green"), controller(16, "red", "Quorum lost"))
+    assert [each.node for each in episodes(data).values() if quorum_lost_in(data, each)] == ["green"]
 
 
 def test_repeated_attempts_to_fence_do_not_share_one_time(read):
-    incident = read(lost(0, "blue"), *(fenced(second, "blue", "Timer expired") for second in (10, 30, 50)))
-    text = describe_recurrence(facts_of(incident, FactKind.FENCING_FAILED)).text
+    data = read(lost(0, "blue"), *(fenced(second, "blue", "Timer expired") for second in (10, 30, 50)))
+    text = describe_recurrence(facts_of(data, FactKind.FENCING_FAILED)).text
     assert text == "The fencing of blue failed 3 times, first at 10:00:10"

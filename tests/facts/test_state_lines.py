@@ -5,8 +5,8 @@ from tests.facts.fact_references import without_facts
 from tests.support.excerpts import lost, result, row, split, start, status, stop
 
 
-def state_lines(incident):
-    return {part.full_text: part.facts for part in build_report(incident, [], version="0").state_lines}
+def state_lines(data):
+    return {part.full_text: part.facts for part in build_report(data, [], version="0").state_lines}
 
 
 def stopped(*names):
@@ -18,13 +18,13 @@ def test_what_is_down_has_its_time_and_its_fact(read):
 
 
 def test_services_that_stopped_apart_have_a_time_each(read):
-    incident = read(start(0), start(1, "db"), stop(100), stop(200, "db"), files=stopped("web", "db"))
-    assert "Down now: web since 10:01:40, db since 10:03:20" in state_lines(incident)
+    data = read(start(0), start(1, "db"), stop(100), stop(200, "db"), files=stopped("web", "db"))
+    assert "Down now: web since 10:01:40, db since 10:03:20" in state_lines(data)
 
 
 def test_one_time_does_not_stand_for_a_long_list(read):
-    incident = read(start(0), stop(100), files=stopped("web", "a", "b", "c"))
-    assert "Down now: web, a, b and 1 more, some since 10:01:40" in state_lines(incident)
+    data = read(start(0), stop(100), files=stopped("web", "a", "b", "c"))
+    assert "Down now: web, a, b and 1 more, some since 10:01:40" in state_lines(data)
 
 
 def test_a_status_alone_does_not_show_since_when(read):
@@ -32,9 +32,9 @@ def test_a_status_alone_does_not_show_since_when(read):
 
 
 def test_what_may_never_have_run_has_been_down_since_its_failure_and_did_not_go_down(read):
-    incident = read(result(100, "start", 1), stop(100), files=stopped("web"))
-    assert "Down now: web, since 10:01:40 or earlier" in state_lines(incident)
-    assert [step.kind for step in build_report(incident, [], version="0").story] == ["failed"]
+    data = read(result(100, "start", 1), stop(100), files=stopped("web"))
+    assert "Down now: web, since 10:01:40 or earlier" in state_lines(data)
+    assert [step.kind for step in build_report(data, [], version="0").story] == ["failed"]
 
 
 def test_a_lost_node_has_the_time_of_its_absence(read):
@@ -54,8 +54,8 @@ def test_a_sentence_with_no_fact_or_an_unknown_one_is_caught(read):
 
 
 def test_one_length_does_not_stand_for_several_interruptions(read):
-    incident = read(start(0), stop(100), start(109), stop(200), start(204))
-    assert "Was down: web, twice, the longest for 9 s around 10:01:40" in state_lines(incident)
+    data = read(start(0), stop(100), start(109), stop(200), start(204))
+    assert "Was down: web, twice, the longest for 9 s around 10:01:40" in state_lines(data)
 
 
 def test_a_member_that_is_unclean_is_to_be_fenced_and_not_lost(read):

@@ -145,7 +145,7 @@ def test_a_broken_bundle_is_a_row_with_its_error(tmp_path, write_bundle):
 def test_a_bundle_that_upsets_the_program_is_a_row_that_tells_where(tmp_path, write_bundle, monkeypatch):
     """A bug in a rule must not end the run of a thousand bundles."""
 
-    def upset(_incident):
+    def upset(_data):
         raise ZeroDivisionError("none of them")
 
     monkeypatch.setattr(bundle_analysis, "findings_of", upset)

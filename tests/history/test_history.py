@@ -16,7 +16,7 @@ from ha_report.incidents.story.build_story import fact_steps
 from ha_report.placement.moves import moves
 from reports.content.build_report import build_report
 from reports.exports import report_json
-from tests.support.cluster_data import DATA, copied, incident_of
+from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.excerpts import (
     agent,
     at,
@@ -44,16 +44,16 @@ UP = 'in_ccm="true" crmd="online" join="member" expected="member"'
 ENDED = "Transition 3 (Complete=5, Pending=0, Fired=0, Skipped=0, Incomplete=0, Source=pe-input-3.bz2): Complete"
 
 
-def report_on(incident):
-    return build_report(incident, findings_of(incident), version="0")
+def report_on(data):
+    return build_report(data, findings_of(data), version="0")
 
 
-def first_line(incident):
-    return [part.full_text for part in report_on(incident).state_lines]
+def first_line(data):
+    return [part.full_text for part in report_on(data).state_lines]
 
 
-def gaps(incident):
-    return [(gap.resource, seconds(gap.begin_us), seconds(gap.end_us)) for gap in downtime(incident)]
+def gaps(data):
+    return [(gap.resource, seconds(gap.begin_us), seconds(gap.end_us)) for gap in downtime(data)]
 
 
 def requested(second, operation, node="blue", interval=0):
@@ -81,9 +81,9 @@ def with_history(operation, rc=0, second=10, expected=0):
 
 
 def test_a_cib_shows_where_a_resource_runs_and_since_when(read):
-    incident = read(files={"cib.xml": with_history("start")})
-    assert seconds(history_of(incident).last("web")["red"].begin_us) == 10
-    assert first_line(incident)[0] == "Nothing is down, nothing to do"
+    data = read(files={"cib.xml": with_history("start")})
+    assert seconds(history_of(data).last("web")["red"].begin_us) == 10
+    assert first_line(data)[0] == "Nothing is down, nothing to do"
 
 
 def test_a_cib_shows_that_a_resource_was_down_by_its_own_time(read):
@@ -125,14 +125,14 @@ def test_a_status_undoes_a_start_only_if_it_is_later(read, second, down):
 
 
 def test_a_log_that_goes_on_after_a_status_changes_the_list_of_resources(read):
-    incident = read(stop(100), start(101, node="blue"), files={"s.txt": status(row("web", "Started red"), second=0)})
-    assert [(state.role, state.node) for state in incident.resources] == [("Started", "blue")]
+    data = read(stop(100), start(101, node="blue"), files={"s.txt": status(row("web", "Started red"), second=0)})
+    assert [(state.role, state.node) for state in data.resources] == [("Started", "blue")]
 
 
 def test_a_start_of_corosync_without_a_time_does_not_unsettle_a_status(read):
     dump = "red corosync[8]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up\n"
-    incident = read(start(0), files={"s.txt": status(row("web", "Started red")), "red/blackbox.txt": dump})
-    assert resource_location(incident, "web").running == ("red",)
+    data = read(start(0), files={"s.txt": status(row("web", "Started red")), "red/blackbox.txt": dump})
+    assert resource_location(data, "web").running == ("red",)
 
 
 HOURS = 8 * 3600
@@ -147,8 +147,8 @@ HOURS = 8 * 3600
 )  # fmt: skip
 def test_a_clock_that_is_wrong_after_a_boot_makes_nothing_run_twice(read, blue, last):
     red = start(0), lost(20, "blue"), back(100, "blue"), stop(110), start(201)
-    incident = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
-    assert (concurrent_runs(incident), resource_location(incident, "web").running) == ((), (last,))
+    data = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
+    assert (concurrent_runs(data), resource_location(data, "web").running) == ((), (last,))
 
 
 @pytest.mark.parametrize(("ring", "boot", "twice"), [("1.2c", 80, 0), ("2.28", 80, 1), ("1.2c", 1, 1)])
@@ -156,15 +156,15 @@ def test_the_same_membership_shows_that_a_clock_is_seconds_behind_after_a_boot(r
     formed = "[TOTEM ] A new membership ({}) was formed. Members joined: 2"
     red = start(0), lost(20, "blue"), corosync(100, "red", formed.format("1.2c")), back(100, "blue"), stop(103)
     blue = stack_started(boot, "blue"), corosync(83, "blue", formed.format(ring)), start(86, node="blue")
-    incident = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
-    assert (len(concurrent_runs(incident)), resource_location(incident, "web").running) == (twice, ("blue",))
-    assert sum(" moved " in step.sentence for step in fact_steps(incident)) == 1 - twice
+    data = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
+    assert (len(concurrent_runs(data)), resource_location(data, "web").running) == (twice, ("blue",))
+    assert sum(" moved " in step.sentence for step in fact_steps(data)) == 1 - twice
 
 
 def test_what_target_role_stopped_was_not_down(read):
-    incident = read(start(0), target_role(9, "Stopped"), stop(10), target_role(500, "Started"), start(501))
-    assert gaps(incident) == []
-    assert history_of(incident).periods["web"]["red"][1].cause.value == "request"
+    data = read(start(0), target_role(9, "Stopped"), stop(10), target_role(500, "Started"), start(501))
+    assert gaps(data) == []
+    assert history_of(data).periods["web"]["red"][1].cause.value == "request"
 
 
 def test_what_does_not_start_after_it_was_enabled_is_down_since_then(read):
@@ -237,8 +237,8 @@ def test_a_clone_is_degraded_unless_its_configuration_explains_the_missing_insta
 @pytest.mark.parametrize(("end", "is_flapping"), [(70, True), (3600, False)])
 def test_a_resource_that_fails_again_and_again_is_flapping_until_that_ends(read, end, is_flapping):
     rounds = [result(second, "monitor", 7) + start(second + 1) for second in (15, 30, 45, 60)]
-    incident = read(start(0), *rounds, files={"s.txt": status(row("web", "Started red"), second=end)})
-    assert (first_line(incident)[0] == "Flapping: web (fails every 15 s)") is is_flapping
+    data = read(start(0), *rounds, files={"s.txt": status(row("web", "Started red"), second=end)})
+    assert (first_line(data)[0] == "Flapping: web (fails every 15 s)") is is_flapping
 
 
 def test_nodes_are_counted_from_the_membership_and_not_from_the_logs_at_hand(read):
@@ -248,8 +248,8 @@ def test_nodes_are_counted_from_the_membership_and_not_from_the_logs_at_hand(rea
 
 def test_a_short_and_a_long_name_are_one_node(read):
     shown = status(row("web", "Started red.example.com"), nodes="Online: [ red.example.com ]", dc="red.example.com")
-    incident = read(start(0), files={"s.txt": shown})
-    assert list(history_of(incident).nodes) == list(resource_location(incident, "web").running) == ["red.example.com"]
+    data = read(start(0), files={"s.txt": shown})
+    assert list(history_of(data).nodes) == list(resource_location(data, "web").running) == ["red.example.com"]
 
 
 def test_a_node_that_was_fenced_during_its_shutdown_was_not_shut_down_cleanly(read):
@@ -262,14 +262,14 @@ def test_a_node_that_was_fenced_during_its_shutdown_was_not_shut_down_cleanly(re
 
 def test_each_node_has_its_own_time_of_shutdown(read):
     request = controller(0, "red", "Creating shutdown request for blue")
-    incident = read(request, stack_stopped(5, "blue"), lost(6, "blue"), stack_stopped(90, "red"))
-    assert first_line(incident)[0] == "Node down: blue since 10:00:05, red since 10:01:30"
+    data = read(request, stack_stopped(5, "blue"), lost(6, "blue"), stack_stopped(90, "red"))
+    assert first_line(data)[0] == "Node down: blue since 10:00:05, red since 10:01:30"
 
 
 def test_what_a_node_knew_of_others_before_it_was_down_no_longer_holds(read):
-    incident = read(start(0), lost(10, "blue"), stack_stopped(20, "red"), stack_started(9000, "red"), start(9010))
-    assert is_node_up(incident, "blue") is None
-    assert not any("blue" in part for part in first_line(incident))
+    data = read(start(0), lost(10, "blue"), stack_stopped(20, "red"), stack_started(9000, "red"), start(9010))
+    assert is_node_up(data, "blue") is None
+    assert not any("blue" in part for part in first_line(data))
 
 
 CANNOT_BIND = corosync(0, "red", "[TOTEM ] Unable to bind the socket to receive multicast packets: Address in use (98)")
@@ -328,10 +328,10 @@ def test_why_has_the_moves_of_which_the_dcs_log_is_missing(read):
 
 
 def test_report_json_lists_a_left_over_node_but_does_not_count_it():
-    with copied(DATA / "node-left-over/positive") as folder, incident_of(folder) as incident:
-        data = report_json.document_without_events(build_report(incident, [], version="0"))
-    assert [node["roles"] for node in data["nodes"] if node["state"] == "offline"] == [["left over"]]
-    assert data["state"]["nodes"] == len(data["nodes"]) - 1
+    with copied(DATA / "node-left-over/positive") as folder, data_of(folder) as data:
+        written = report_json.document_without_events(build_report(data, [], version="0"))
+    assert [node["roles"] for node in written["nodes"] if node["state"] == "offline"] == [["left over"]]
+    assert written["state"]["nodes"] == len(written["nodes"]) - 1
 
 
 @pytest.mark.parametrize(("failed", "down"), [([], []), ([result(25, "start", 1), stop(26)], [("web", 20, 60)])])
@@ -349,8 +349,8 @@ def test_the_outage_of_a_group_begins_with_a_stop_on_request_that_a_failure_prol
 
 @pytest.mark.parametrize(("later", "is_gone"), [([], False), ([fenced(20, "red", by="blue")], True)])
 def test_a_fencing_erases_the_failures_of_its_node(read, later, is_gone):
-    incident = read(start(0), result(10, "stop", 1), *later)
-    assert is_cleaned_up(incident, failures_of(incident)[0]) is is_gone
+    data = read(start(0), result(10, "stop", 1), *later)
+    assert is_cleaned_up(data, failures_of(data)[0]) is is_gone
 
 
 @pytest.mark.parametrize(("second", "shown"), [(101, "red"), (1000, "blue")])

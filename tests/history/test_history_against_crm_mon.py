@@ -9,7 +9,7 @@ import pytest
 
 from ha_report.cluster.model.core import base_name
 from ha_report.history.last_state import is_down_now, is_node_up
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.support.paths import ADMINS_PATH, ROOT
 
 OWN_CIBS = sorted(
@@ -40,13 +40,13 @@ def differences(cib, status):
     theirs, ours = defaultdict(set), defaultdict(set)
     for resource in status.iterfind("resources//resource"):
         theirs[base_name(resource.get("id"))] |= {node.get("name") for node in resource.findall("node")} & online
-    with read_incident([str(cib)], None, lambda _line: None) as (incident, _):
-        for row in incident.resources:
+    with read_cluster_data([str(cib)], None, lambda _line: None) as (data, _):
+        for row in data.resources:
             ours[base_name(row.id)] |= {row.node} & online if row.runs else set()
         for name, nodes in theirs.items():
-            if ours[name] != nodes or (nodes and is_down_now(incident, name)):
+            if ours[name] != nodes or (nodes and is_down_now(data, name)):
                 yield f"{cib.name}: {name} is active on {sorted(nodes)}"
-        yield from (f"{cib.name}: {node} is up" for node in sorted(online) if is_node_up(incident, node) is False)
+        yield from (f"{cib.name}: {node} is up" for node in sorted(online) if is_node_up(data, node) is False)
 
 
 @pytest.mark.commands

@@ -76,9 +76,9 @@ def contradictions(readings, whole, seed):
 @pytest.mark.long
 @each_case(CASES)
 def test_logs_statuses_and_outputs_of_a_case_agree(case):
-    assert list(contradictions(case.readings, case.incident, FOLDERS.get(case.name, Path(case.name)).name)) == []
+    assert list(contradictions(case.readings, case.data, FOLDERS.get(case.name, Path(case.name)).name)) == []
     if case.name.startswith("lab/captures-eras/"):  # the invariants compare the outputs of the others
-        assert list(disagreements(case.incident, case.report)) == []
+        assert list(disagreements(case.data, case.report)) == []
 
 
 @pytest.mark.long

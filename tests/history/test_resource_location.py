@@ -6,9 +6,9 @@ from ha_report.history.last_state import is_down_now, is_node_up, resource_locat
 from tests.history.web_cluster import answer, log, status
 
 
-def places(incident):
-    found = resource_location(incident, "web")
-    return found.running, found.possibly, found.nowhere, is_down_now(incident, "web")
+def places(data):
+    found = resource_location(data, "web")
+    return found.running, found.possibly, found.nowhere, is_down_now(data, "web")
 
 
 @pytest.mark.parametrize(
@@ -52,7 +52,7 @@ def test_each_side_of_a_partition_speaks_for_its_own_nodes(tmp_path):
     theirs = status("Started blue", dc="blue", online="blue", offline="OFFLINE: [ red ]", time="11:07:00")
     running, *_ = answer(tmp_path, places, red=mine, blue=theirs)
     assert set(running) == {"red", "blue"}
-    assert answer(tmp_path, lambda incident: [is_node_up(incident, name) for name in ("red", "blue")]) == [True, True]
+    assert answer(tmp_path, lambda data: [is_node_up(data, name) for name in ("red", "blue")]) == [True, True]
 
 
 REPEATED = "May  4 {time} red pacemaker-schedulerd[7]:  warning: {message}\n"

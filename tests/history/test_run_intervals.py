@@ -9,15 +9,15 @@ from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.partitions import partitions
 from ha_report.history.downtime import downtime
 from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, moves
-from tests.support.cluster_data import DATA, copied, incident_of
+from tests.support.cluster_data import DATA, copied, data_of
 
 SECOND = 1_000_000
 HOUR = 3600 * SECOND
 
 
 def answer_of(case, question):
-    with copied(DATA / case) as folder, incident_of(folder) as incident:
-        return question(incident)
+    with copied(DATA / case) as folder, data_of(folder) as data:
+        return question(data)
 
 
 def places(stays):
@@ -70,8 +70,8 @@ def snapshot(hour, *nodes):
 
 
 def seen(*snapshots):
-    incident = build([], Readings(snapshots=list(snapshots)))
-    return all_run_intervals(incident), tuple(moves(incident, "p_ip"))
+    data = build([], Readings(snapshots=list(snapshots)))
+    return all_run_intervals(data), tuple(moves(data, "p_ip"))
 
 
 def test_what_one_snapshot_shows_on_two_nodes_did_not_move():

@@ -4,14 +4,14 @@ import pytest
 
 from ha_report.history.service_state import service_state
 from tests.history.web_cluster import answer, log, status
-from tests.support.cluster_data import DATA, copied, incident_of
+from tests.support.cluster_data import DATA, copied, data_of
 
 SECOND = 1_000_000
 
 
 def state_of(case):
-    with copied(DATA / case) as folder, incident_of(folder) as incident:
-        return service_state(incident)
+    with copied(DATA / case) as folder, data_of(folder) as data:
+        return service_state(data)
 
 
 def troubles(state):

@@ -20,8 +20,8 @@ FAILED = (
 COUNTS = "\nMigration Summary:\n* Node red:\n   web: migration-threshold=3 fail-count=2\n"
 
 
-def state_lines(incident):
-    return [part.full_text for part in build_report(incident, findings_of(incident), version="0").state_lines]
+def state_lines(data):
+    return [part.full_text for part in build_report(data, findings_of(data), version="0").state_lines]
 
 
 def unit_start(second, message):
@@ -45,10 +45,10 @@ def started_twice(read, first_message=ERROR, unit=UNIT):
 
 @pytest.mark.parametrize(("first_message", "since"), [(ERROR, ":10"), ("ready", ":30 (including a planned stop)")])
 def test_a_unit_that_failed_to_start_is_down_since_it_last_really_ran(read, first_message, since):
-    incident = started_twice(read, first_message)
-    assert state_lines(incident)[0].startswith("Down now: web")
-    assert state_lines(incident)[0].endswith(since)
-    [finding] = errors(findings_of(incident))
+    data = started_twice(read, first_message)
+    assert state_lines(data)[0].startswith("Down now: web")
+    assert state_lines(data)[0].endswith(since)
+    [finding] = errors(findings_of(data))
     assert ERROR in finding.cause
 
 
@@ -70,5 +70,5 @@ def test_fail_counts_come_from_the_same_gathering_while_failures_are_listed(read
 
 def test_a_restart_by_target_role_is_an_interruption_on_request(read):
     files = {"crm_mon.txt": status(row("web", "Started red"), second=30, nodes="Online: [ red ]")}
-    incident = read(start(0), *disabled_for_a_moment(10), start(15), files=files)
-    assert state_lines(incident)[1].startswith("Interrupted on request: web")
+    data = read(start(0), *disabled_for_a_moment(10), start(15), files=files)
+    assert state_lines(data)[1].startswith("Interrupted on request: web")

@@ -1,6 +1,6 @@
 """Logs and statuses of a two-node cluster with one resource, web."""
 
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 RESULT = (
     "May  4 10:{minute}:00 {node} pacemaker-controld[8]:  notice: Result of {operation} for web on {node}: {result}\n"
@@ -35,5 +35,5 @@ def status(web, dc="red", online="red blue", offline="", time="11:00:00", quorum
 def answer(folder, question, **files):
     for name, text in files.items():
         (folder / f"{name}.txt").write_text(text)
-    with incident_of(folder) as incident:
-        return question(incident)
+    with data_of(folder) as data:
+        return question(data)

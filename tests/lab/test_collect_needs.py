@@ -6,7 +6,7 @@ import time
 import pytest
 
 from ha_report.cluster.nodes.node_system import system_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 
 pytestmark = pytest.mark.cluster
 
@@ -67,8 +67,8 @@ def failed(pair):
 def test_both_nodes_show_what_the_failed_service_needs(failed, tmp_path):
     done = failed.collect("--from-node", "node01", "-d", tmp_path / "got")
     assert done.returncode == 0, done.stderr
-    with read_incident([str(tmp_path / "got")], None, lambda _: None) as (incident, _):
-        good, bad = (system_of(incident, node) for node in ("node01", "node02"))
+    with read_cluster_data([str(tmp_path / "got")], None, lambda _: None) as (data, _):
+        good, bad = (system_of(data, node) for node in ("node01", "node02"))
     works, fails = ({row.path: row for row in system.paths} for system in (good, bad))
 
     # Only the log of node02 names the seal, and only node01 still has limits.conf.

@@ -107,7 +107,7 @@ def test_the_examples_of_the_documentation_run():
 
 def test_a_notebook_shows_a_summary_of_the_incident(loaded):
     shown = repr(loaded.incident)
-    assert shown.startswith("<Incident ")
+    assert shown.startswith("<ClusterData ")
     assert f"{len(loaded.events)} events" in shown
     assert len(shown) < 200
 

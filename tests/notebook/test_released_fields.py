@@ -6,10 +6,10 @@ import pytest
 
 import ha_report
 from ha_report import notebook
-from ha_report.cluster import cluster_data as incident
-from ha_report.cluster.changes import model
-from ha_report.cluster.model import configuration, core, node_system
-from ha_report.results import finding
+from ha_report.incident import incident
+from ha_report.incident.changes import model
+from ha_report.incident.model import configuration, core, node_system
+from ha_report.incident.results import finding
 from tests.support.known_failures import listed_in
 from tests.support.paths import ROOT
 

@@ -6,7 +6,7 @@ from datetime import datetime, timezone
 
 import pytest
 
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.times import instant, named_zone
 
 BERLIN = named_zone("Europe/Berlin")
@@ -42,13 +42,13 @@ def read(folder, files, zone=None):
         (folder / name).parent.mkdir(exist_ok=True)
         (folder / name).write_text(text)
         os.utime(folder / name, (COLLECTED, COLLECTED))
-    with read_incident([str(folder)], zone, print) as (incident, _):
-        return incident
+    with read_cluster_data([str(folder)], zone, print) as (data, _):
+        return data
 
 
-def times(incident, form="%H:%M:%S"):
+def times(data, form="%H:%M:%S"):
     """Return the times of the events in UTC, in the order of their lines."""
-    rows = sorted(incident.event_rows, key=lambda event: (event.file, event.line))
+    rows = sorted(data.event_rows, key=lambda event: (event.file, event.line))
     return [f"{instant(event.time_us):{form}}" for event in rows]
 
 
@@ -80,9 +80,9 @@ def test_a_failure_that_is_quoted_in_the_repeated_hour_is_one_failure_and_the_st
     rows = [("02:59:59", result("stop")), ("02:00:03", FAILED), ("02:00:03", recorded("Oct 25 02:00:03 2026"))]
     status = "Last updated: Sun Oct 25 02:05:00 2026\nCurrent DC: node01 - partition with quorum\nOnline: [ node01 ]\n"
     files = {"messages": log(*((f"Oct 25 {time}", text) for time, text in rows)), "status": status}
-    incident = read(tmp_path, files, BERLIN)
-    assert [f"{failed.time:%H:%M:%S}" for failed in incident.failed_operations] == ["01:00:03"]
-    assert f"{instant(incident.snapshots[0].time_us):%H:%M}" == "01:05"
+    data = read(tmp_path, files, BERLIN)
+    assert [f"{failed.time:%H:%M:%S}" for failed in data.failed_operations] == ["01:00:03"]
+    assert f"{instant(data.snapshots[0].time_us):%H:%M}" == "01:05"
 
 
 @pytest.mark.parametrize(
@@ -96,10 +96,10 @@ def test_a_failure_that_is_quoted_in_the_repeated_hour_is_one_failure_and_the_st
     ],
 )
 def test_a_jump_of_an_hour_when_clocks_change_is_no_time_that_passed(tmp_path, before, after, seconds):
-    incident = read(tmp_path, {"messages": log((before, result("stop")), (after, result()))})
-    stop, start = incident.event_rows
+    data = read(tmp_path, {"messages": log((before, result("stop")), (after, result()))})
+    stop, start = data.event_rows
     assert (stop.operation, start.time_us - stop.time_us) == ("stop", seconds * 1_000_000)
-    assert any("clocks change" in note for note in incident.notes) == (seconds == 1)
+    assert any("clocks change" in note for note in data.notes) == (seconds == 1)
 
 
 @pytest.mark.parametrize(
@@ -111,8 +111,8 @@ def test_a_jump_of_an_hour_when_clocks_change_is_no_time_that_passed(tmp_path, b
 )
 def test_a_silence_of_an_hour_stays_if_other_files_show_that_the_clocks_did_not_change(tmp_path, other):
     silent = log(("Mar 29 01:59:59", result("stop")), ("Mar 29 03:00:00", result()))
-    incident = read(tmp_path, {"a": silent, "b": other})
-    stop, start = (event.time_us for event in incident.event_rows if event.writer == "node01")
+    data = read(tmp_path, {"a": silent, "b": other})
+    stop, start = (event.time_us for event in data.event_rows if event.writer == "node01")
     assert start - stop == 3601 * 1_000_000
 
 
@@ -129,9 +129,9 @@ def two_nodes(first, second, messages=RINGS):
 
 @pytest.mark.parametrize("zone", [None, UTC])
 def test_nodes_in_different_zones_are_aligned_by_the_events_that_both_logged(tmp_path, zone):
-    incident = read(tmp_path, two_nodes("Nov 22 21:04", "Nov 23 02:34"), zone)
-    assert times(incident)[:2] == times(incident)[2:]
-    assert any("node02" in note and "-5:30 h" in note and "2 events" in note for note in incident.notes)
+    data = read(tmp_path, two_nodes("Nov 22 21:04", "Nov 23 02:34"), zone)
+    assert times(data)[:2] == times(data)[2:]
+    assert any("node02" in note and "-5:30 h" in note and "2 events" in note for note in data.notes)
 
 
 def test_hosts_of_a_central_log_are_aligned_too(tmp_path):
@@ -143,9 +143,9 @@ def test_the_node_whose_zone_is_known_stays_and_the_status_of_the_other_moves_wi
     status = "Last updated: Sun Nov 22 21:05:00 2026\nCurrent DC: node01 - partition with quorum\nOnline: [ node01 ]\n"
     files = two_nodes("Nov 22 21:04", "Nov 23 11:04")
     files |= {"node02/date.txt": "Mon Nov 23 11:10:00 JST 2026\n", "node01/status": status}
-    incident = read(tmp_path, files)
-    assert times(incident) == ["02:04:00", "02:04:10"] * 2
-    assert f"{instant(incident.snapshots[0].time_us):%H:%M}" == "02:05"
+    data = read(tmp_path, files)
+    assert times(data) == ["02:04:00", "02:04:10"] * 2
+    assert f"{instant(data.snapshots[0].time_us):%H:%M}" == "02:05"
 
 
 @pytest.mark.parametrize(
@@ -180,17 +180,17 @@ def test_the_zone_of_a_viewer_is_not_that_of_the_other_files(tmp_path):
 def test_lines_that_two_files_of_a_rotated_log_have_count_once(tmp_path):
     seconds = (10, 11, 11, 11, 12)
     rows = [(f"Nov 23 02:01:{second}", result(resource=name)) for second, name in zip(seconds, "abbcd", strict=True)]
-    incident = read(tmp_path, {"messages.1": log(*rows[:3]), "messages": log(*rows[1:])})
-    assert [event.resource for event in incident.event_rows] == list("abbcd")
-    assert sum(entry.events for entry in incident.inputs) == len(rows)
+    data = read(tmp_path, {"messages.1": log(*rows[:3]), "messages": log(*rows[1:])})
+    assert [event.resource for event in data.event_rows] == list("abbcd")
+    assert sum(entry.events for entry in data.inputs) == len(rows)
 
 
 def test_lines_of_one_second_keep_their_order_across_a_rotation(tmp_path):
     older = log(("Nov 23 02:01:00", result()), ("Nov 23 02:01:11", result("stop")))
     newer = log(("Nov 23 02:01:11", result()), ("Nov 23 02:01:12", CRON))
-    incident = read(tmp_path, {"messages.1": older, "messages": newer})
-    assert [event.operation for event in incident.event_rows] == ["start", "stop", "start"]
-    assert [resource.role for resource in incident.resources] == ["Started"]
+    data = read(tmp_path, {"messages.1": older, "messages": newer})
+    assert [event.operation for event in data.event_rows] == ["start", "stop", "start"]
+    assert [resource.role for resource in data.resources] == ["Started"]
 
 
 @pytest.mark.parametrize(
@@ -210,9 +210,9 @@ def test_a_year_inside_a_line_is_used_and_any_other_is_shown_as_a_guess(tmp_path
         "node01/messages": log(("Nov 20 02:01:35", message), ("Nov 23 02:01:35", result())),
         "node02/messages": log(("Nov 26 02:01:35", result(node="node02")), host="node02"),
     }
-    incident = read(tmp_path, files)
-    assert set(times(incident, "%Y")) == {year}
-    assert ("the year is a guess" in incident.caveats) == is_guess
+    data = read(tmp_path, files)
+    assert set(times(data, "%Y")) == {year}
+    assert ("the year is a guess" in data.caveats) == is_guess
 
 
 @pytest.mark.parametrize(
@@ -220,7 +220,7 @@ def test_a_year_inside_a_line_is_used_and_any_other_is_shown_as_a_guess(tmp_path
     [("azure-tokyo.csv", 1), ("splunk-table.csv", 1), ("fall-after", 1), ("spring-during", 1), ("rotation-overlap", 1), ("two-zones", 0)],
 )  # fmt: skip
 def test_a_sample_from_the_field_is_one_incident_of_less_than_a_minute(field, sample, failures):
-    with read_incident([str(field / "samples/times" / sample)], None, print) as (incident, _):
-        instants = [event.time_us for event in incident.event_rows]
-        assert (len(incident.failed_operations), max(instants) - min(instants) < 60_000_000) == (failures, True)
-        assert {resource.role for resource in incident.resources} == {"Started"}
+    with read_cluster_data([str(field / "samples/times" / sample)], None, print) as (data, _):
+        instants = [event.time_us for event in data.event_rows]
+        assert (len(data.failed_operations), max(instants) - min(instants) < 60_000_000) == (failures, True)
+        assert {resource.role for resource in data.resources} == {"Started"}

@@ -10,7 +10,7 @@ import textwrap
 
 import pytest
 
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.support.paths import ROOT
 from tests.support.plain_values import fields_of, plain
 
@@ -42,8 +42,8 @@ DOCUMENTS += sorted(f"documents/{path.name}" for path in (DATA / "documents").it
 
 def written(name):
     """Return what is read from a document as text; places are lines of it."""
-    with read_incident([str(DATA / name)], None, lambda _: None) as (incident, _):
-        read = [*(file.facts for file in incident.facts), *incident.snapshots]
+    with read_cluster_data([str(DATA / name)], None, lambda _: None) as (data, _):
+        read = [*(file.facts for file in data.facts), *data.snapshots]
         lines = [f"{key}: {plain(value)}" for each in read for key, value in fields_of(each).items()]
     path = re.compile(rf"(file=)?{re.escape(str(DATA / name))}[: ]")
     known = [path.sub("", line) for line in lines if not line.endswith((": ", f"/{name}"))]

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.placement.cib_at_time import latest_evaluation, scheduler_inputs
 from ha_report.placement.moves import moves
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.times import SECOND
 from tests.placement.cibs import APP, cib, primitive
 from tests.placement.elements import (
@@ -33,8 +33,8 @@ def read(tmp_path):
             path = tmp_path / name
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_bytes(bz2.compress(text.encode()) if name.endswith(".bz2") else text.encode())
-        with read_incident([str(tmp_path)], None, lambda _: None) as (incident, _):
-            return question(incident)
+        with read_cluster_data([str(tmp_path)], None, lambda _: None) as (data, _):
+            return question(data)
 
     return ask
 
@@ -52,9 +52,9 @@ def log(*actions, day="2026-11-23"):
 
 def moves_of(name):
     """Return the question for the seconds after noon, the nodes and the kinds of reasons of each move."""
-    return lambda incident: [
+    return lambda data: [
         (move.time_us // SECOND - NOON, move.before, move.after, *(reason.kind for reason in move.reasons))
-        for move in moves(incident, name)
+        for move in moves(data, name)
     ]
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.why.placement_answers import MAX_ANSWERS_FOR_ALL_RESOURCES, answers_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.placement.cibs import NODES, ONLINE, cib, primitive, started, state
 
 BAN = '<rsc_location id="ban" rsc="{}" node="node03" score="-INFINITY"/>'
@@ -17,8 +17,8 @@ def answers(tmp_path):
     def read(text):
         path = tmp_path / "cib.xml"
         path.write_text(text)
-        with read_incident([str(path)], None, lambda _: None) as (incident, _):
-            return answers_of(incident)
+        with read_cluster_data([str(path)], None, lambda _: None) as (data, _):
+            return answers_of(data)
 
     return read
 

@@ -10,7 +10,7 @@ import pytest
 from ha_report.diagnosis.reason_chain.remedies import remedies
 from ha_report.placement.held_back import instances_by_name
 from ha_report.placement.reasons.explain import Explainer
-from tests.diagnosis.advice.clusters import incident_with
+from tests.diagnosis.advice.clusters import data_with
 from tests.placement.cibs import situation
 from tests.placement.reason_cibs import REASONS
 from tests.placement.situations import NODE_STATES, RESULTS, SITUATIONS
@@ -55,7 +55,7 @@ def remedies_by_kind():
         explainer = Explainer(decided)
         answers = (answer for resource in instances_by_name(decided.cluster) for answer in explainer.answers(resource))
         for reason in (reason for answer in answers for reason in answer.reasons):
-            found.setdefault(reason.kind, remedies(incident_with("2.1.10", "crmsh"), reason))
+            found.setdefault(reason.kind, remedies(data_with("2.1.10", "crmsh"), reason))
     lines = [f"{kind}:\n" + "".join(f"    {step}\n" for step in found[kind]) for kind in sorted(found) if found[kind]]
     return f"== {REMEDIES}\n{''.join(lines)}"
 

@@ -9,7 +9,7 @@ import pytest
 @pytest.fixture
 def read(tmp_path):
     """Return a function that reads the lines of a log, and other files by their paths."""
-    from tests.support.cluster_data import incident_of, set_date  # noqa: PLC0415 - it loads the whole product
+    from tests.support.cluster_data import data_of, set_date  # noqa: PLC0415 - it loads the whole product
 
     numbers = count()
 
@@ -19,7 +19,7 @@ def read(tmp_path):
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
             (folder / name).write_text(text, encoding="utf-8")
         set_date(folder)
-        return stack.enter_context(incident_of(folder))
+        return stack.enter_context(data_of(folder))
 
     with ExitStack() as stack:
         yield read_files

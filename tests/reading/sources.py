@@ -5,7 +5,7 @@ import json
 from click.testing import CliRunner
 
 from ha_report.commands.show import show
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 
 RESULT = (
     "Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on"
@@ -15,12 +15,12 @@ AGENT = "Nov 23 02:01:35  IPaddr2(r_ip)[158]:    ERROR: Unable to find nic or ne
 
 
 def read(*sources):
-    with read_incident([str(source) for source in sources], None, lambda _: None) as (incident, problems):
-        return incident, problems
+    with read_cluster_data([str(source) for source in sources], None, lambda _: None) as (data, problems):
+        return data, problems
 
 
-def inputs(incident):
-    return {entry.path: entry for entry in incident.inputs}
+def inputs(data):
+    return {entry.path: entry for entry in data.inputs}
 
 
 def write(folder, files):
@@ -30,8 +30,8 @@ def write(folder, files):
     return folder
 
 
-def failed(incident):
-    return [failure.resource for failure in incident.failed_operations]
+def failed(data):
+    return [failure.resource for failure in data.failed_operations]
 
 
 def shown(*paths):

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from ha_report import demo
 from ha_report.errors import UserError
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from parsers.logs.line_headers import LineReader
 from parsers.text.plain_text import without_terminal_codes
 
@@ -25,13 +25,13 @@ PIECES = [
 
 
 def read(*sources):
-    with read_incident([str(source) for source in sources], None, lambda _: None) as (incident, _):
-        return incident
+    with read_cluster_data([str(source) for source in sources], None, lambda _: None) as (data, _):
+        return data
 
 
-def failures(incident):
+def failures(data):
     """Return the failed operations less their sources, whose lines move when files do."""
-    return [failure._replace(sources=()) for failure in incident.failed_operations]
+    return [failure._replace(sources=()) for failure in data.failed_operations]
 
 
 @SLOW
@@ -106,11 +106,11 @@ def test_a_log_split_anywhere_gives_the_same_failures(log, whole, data):
     assert failures(found(log[:place], log[place:])) == failures(whole)
 
 
-def summary(incident):
+def summary(data):
     """Return all that a report shows of an incident, but for the order of its inputs."""
-    state = (incident.cluster, incident.nodes, incident.resources, incident.fail_counts, incident.attributes)
-    events = [event._replace(text="") for event in incident.event_rows]
-    return incident.failed_operations, state, incident.window_us, events
+    state = (data.cluster, data.nodes, data.resources, data.fail_counts, data.attributes)
+    events = [event._replace(text="") for event in data.event_rows]
+    return data.failed_operations, state, data.window_us, events
 
 
 @pytest.fixture(scope="module")

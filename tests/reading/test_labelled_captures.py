@@ -9,7 +9,7 @@ from fnmatch import fnmatch
 
 import pytest
 
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.support.outside import outside_cases
 from tests.support.true_failures import against_truth
 
@@ -33,8 +33,8 @@ def compared(case, scratch, only):
         shutil.copy2(path, copy)
     if not folder.exists():
         return None
-    with read_incident([str(folder)], None, print) as (incident, _):
-        return against_truth(case, incident)
+    with read_cluster_data([str(folder)], None, print) as (data, _):
+        return against_truth(case, data)
 
 
 ERAS = [f"lab/captures-eras/{era}" for era in ("1.0.12-heartbeat", "1.1.12", "1.1.24", "2.0.5", "3.0.2")]

@@ -13,7 +13,7 @@ from collectors.archives.limits import UnpackLimits
 from ha_report import open_sources
 from ha_report.cluster.config.lookups import sbd_settings
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from parsers.network.reader import is_truncated
 from tests.reading.sources import RESULT, failed, inputs, manifest, read, shown, write
 from tests.support.archives import member, tar_of
@@ -42,8 +42,8 @@ NOISE = hashlib.shake_128().digest(3000)  # it cannot be compressed
 
 
 def titles(path):
-    with read_incident([str(path)], None, lambda _: None) as (incident, _):
-        return " | ".join(finding.title for finding in findings_of(incident))
+    with read_cluster_data([str(path)], None, lambda _: None) as (data, _):
+        return " | ".join(finding.title for finding in findings_of(data))
 
 
 def test_files_that_the_manifest_lists_and_the_bundle_lacks_are_named(tmp_path):
@@ -61,8 +61,8 @@ def test_a_file_that_was_compressed_since_is_not_missing(tmp_path):
 
 
 def test_a_file_that_people_remove_for_privacy_is_named_and_no_problem(tmp_path):
-    incident, problems = read(write(tmp_path, NODE | manifest(**{"resolv.conf": "ok"})))
-    assert "not in the bundle" in inputs(incident)["node02/resolv.conf"].skipped
+    data, problems = read(write(tmp_path, NODE | manifest(**{"resolv.conf": "ok"})))
+    assert "not in the bundle" in inputs(data)["node02/resolv.conf"].skipped
     assert problems == []
 
 
@@ -98,8 +98,8 @@ def test_only_a_whole_file_proves_that_an_address_is_absent(tmp_path, files, is_
 
 def test_the_file_in_which_a_cut_archive_ends_proves_no_absence(tmp_path):
     files = NODE | {"node02/ip_addr.txt": ADDRESSES + "    inet 192.0.2.50/24 scope global secondary eth0\n"}
-    data = tar_of(*(member(f"case/{name}", text.encode()) for name, text in files.items()))
-    (tmp_path / "cut.tar").write_bytes(data[: data.index(b"    inet 192.0.2.50/")])
+    written = tar_of(*(member(f"case/{name}", text.encode()) for name, text in files.items()))
+    (tmp_path / "cut.tar").write_bytes(written[: written.index(b"    inet 192.0.2.50/")])
     assert LACKS_ADDRESS not in titles(tmp_path / "cut.tar")
 
 
@@ -142,23 +142,23 @@ def test_without_journalctl_a_binary_journal_is_named_with_the_command_that_conv
 def test_the_complaint_of_journalctl_is_passed_on(tmp_path, monkeypatch, prints, resources, problem):
     journalctl(tmp_path / "bin", monkeypatch, f"printf '{prints}'; echo 'Bad message.' >&2; exit 1")
     (write(tmp_path / "case", {"crm_mon.txt": STATUS}) / "system.journal").write_bytes(JOURNAL)
-    incident, [said] = read(tmp_path / "case")
-    assert failed(incident) == resources
+    data, [said] = read(tmp_path / "case")
+    assert failed(data) == resources
     assert said.startswith(problem)
 
 
 def test_a_binary_journal_is_read_where_journalctl_is_installed(field):
-    incident, problems = read(field / "samples/archives/journal/node.tar.xz")
-    assert (failed(incident), len(problems)) == ((["r_ip"], 0) if shutil.which("journalctl") else ([], 1))
+    data, problems = read(field / "samples/archives/journal/node.tar.xz")
+    assert (failed(data), len(problems)) == ((["r_ip"], 0) if shutil.which("journalctl") else ([], 1))
 
 
 TAR = tar_of(member("noise", NOISE), member("ha-log", RESULT.encode()))
 
 
-def split(folder, data, names):
-    size = -(-len(data) // len(names))
+def split(folder, written, names):
+    size = -(-len(written) // len(names))
     for number, name in enumerate(names):
-        (folder / name).write_bytes(data[number * size : (number + 1) * size])
+        (folder / name).write_bytes(written[number * size : (number + 1) * size])
     return [folder / name for name in names]
 
 
@@ -168,8 +168,8 @@ def split(folder, data, names):
 def test_the_parts_of_a_split_archive_are_joined_however_they_are_given(tmp_path, endings):
     parts = split(tmp_path, lzma.compress(TAR), [f"b.tar.xz{ending}" for ending in endings])
     for given in ([tmp_path], parts[:1], parts[::-1]):
-        incident, problems = read(*given)
-        assert (failed(incident), problems) == (["r_ip"], [])
+        data, problems = read(*given)
+        assert (failed(data), problems) == (["r_ip"], [])
 
 
 def test_a_plain_tar_that_is_split_just_before_a_header_is_joined(tmp_path):
@@ -181,8 +181,8 @@ def test_a_plain_tar_that_is_split_just_before_a_header_is_joined(tmp_path):
 @pytest.mark.parametrize("archive", [TAR, gzip.compress(TAR)], ids=["tar", "gzip"])
 def test_numbered_archives_are_not_joined(tmp_path, archive):
     split(tmp_path, archive * 2, ["b.01", "b.02"])
-    incident, problems = read(tmp_path)
-    assert ({"b.01/ha-log", "b.02/ha-log"} <= inputs(incident).keys(), problems) == (True, [])
+    data, problems = read(tmp_path)
+    assert ({"b.01/ha-log", "b.02/ha-log"} <= inputs(data).keys(), problems) == (True, [])
 
 
 def test_a_missing_part_is_named(tmp_path):
@@ -198,12 +198,12 @@ class Pipe(io.BytesIO):
 
 
 def zip_of(members, compression=zipfile.ZIP_DEFLATED, file=io.BytesIO, **options):
-    data = file()
-    with zipfile.ZipFile(data, "w", compression) as archive:
+    written = file()
+    with zipfile.ZipFile(written, "w", compression) as archive:
         for name, contents in members.items():
             with archive.open(name, "w", **options) as stream:
                 stream.write(contents)
-    return data.getvalue()
+    return written.getvalue()
 
 
 @pytest.mark.parametrize(
@@ -213,24 +213,24 @@ def zip_of(members, compression=zipfile.ZIP_DEFLATED, file=io.BytesIO, **options
 )
 def test_a_cut_zip_archive_is_read_up_to_the_damage(tmp_path, how):
     more = "".join(f"Nov 23 02:02:00 node02 cron[{number}]: {byte}\n" for number, byte in enumerate(NOISE))
-    data = zip_of({"noise": NOISE, "ha-log": (RESULT + more).encode()}, **how)
-    (tmp_path / "cut.zip").write_bytes(data[:-1000])
-    incident, [problem] = read(tmp_path / "cut.zip")
-    assert failed(incident) == ["r_ip"]
+    written = zip_of({"noise": NOISE, "ha-log": (RESULT + more).encode()}, **how)
+    (tmp_path / "cut.zip").write_bytes(written[:-1000])
+    data, [problem] = read(tmp_path / "cut.zip")
+    assert failed(data) == ["r_ip"]
     assert problem.endswith("damaged or truncated; 2 files could be read, the last is ha-log")
 
 
 def test_a_zip_archive_just_before_the_cut_is_not_taken_for_the_whole(tmp_path):
-    data = zip_of({"ha-log": RESULT.encode(), "inner.zip": zip_of({"a": b"a"}), "b": NOISE}, zipfile.ZIP_STORED)
-    (tmp_path / "cut.zip").write_bytes(data[:-1000])
+    written = zip_of({"ha-log": RESULT.encode(), "inner.zip": zip_of({"a": b"a"}), "b": NOISE}, zipfile.ZIP_STORED)
+    (tmp_path / "cut.zip").write_bytes(written[:-1000])
     assert failed(read(tmp_path / "cut.zip")[0]) == ["r_ip"]
 
 
 def test_a_zip_archive_with_too_many_members_is_refused_by_the_number_in_its_directory(tmp_path):
-    data = zip_of({"a": b"", "b": b"", "c": b""}).replace(b"PK\x01\x02", b"????")  # its entries are not needed
-    (tmp_path / "many.zip").write_bytes(data)
+    written = zip_of({"a": b"", "b": b"", "c": b""}).replace(b"PK\x01\x02", b"????")  # its entries are not needed
+    (tmp_path / "many.zip").write_bytes(written)
     write(tmp_path, NODE)
-    with read_incident([str(tmp_path)], None, lambda _: None, limits=UnpackLimits(members=2)) as (_, problems):
+    with read_cluster_data([str(tmp_path)], None, lambda _: None, limits=UnpackLimits(members=2)) as (_, problems):
         assert problems == ["many.zip: the archive has more than 2 members; nothing could be read"]
 
 
@@ -243,10 +243,10 @@ def test_archives_beyond_the_limit_of_their_number_are_named(tmp_path, monkeypat
 
 
 def test_an_archive_that_lies_too_deep_is_named(tmp_path):
-    data = TAR
+    written = TAR
     for name in "dcba":
-        data = tar_of(member(name, data))
-    (tmp_path / "deep.tar").write_bytes(data)
+        written = tar_of(member(name, written))
+    (tmp_path / "deep.tar").write_bytes(written)
     status, text = shown(tmp_path / "deep.tar")
     assert status == 3
     assert "at most 3 levels of inner archives are unpacked; give these by themselves: a/b/c/d" in text
@@ -255,8 +255,8 @@ def test_an_archive_that_lies_too_deep_is_named(tmp_path):
 @pytest.mark.parametrize("line", ["SBD_WATCHDOG_TIMEOUT=5", "export SBD_WATCHDOG_TIMEOUT=5"])
 @pytest.mark.parametrize("name", ["sbd", "settings of the second node.txt"])
 def test_the_settings_of_sbd_are_read_under_any_name(tmp_path, name, line):
-    incident, _ = read(write(tmp_path, {name: f"## Type: integer\n#\n# Seconds.\n#\n{line}\n"}))
-    assert sbd_settings(incident)["SBD_WATCHDOG_TIMEOUT"].value == "5"
+    data, _ = read(write(tmp_path, {name: f"## Type: integer\n#\n# Seconds.\n#\n{line}\n"}))
+    assert sbd_settings(data)["SBD_WATCHDOG_TIMEOUT"].value == "5"
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from ha_report.history.last_state import is_down_now, is_node_up
 from ha_report.knowledge.site import site_files
 from ha_report.knowledge.toml_files import parse_toml
 from tests.reading.sources import manifest, shown, write
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 STATUS = """\
 Cluster name: demo
@@ -91,9 +91,9 @@ def test_a_whole_status_counts_before_a_later_one_that_is_cut(tmp_path):
 def test_a_cut_cib_takes_nothing_down_and_is_not_rehearsed(tmp_path):
     for part in beginnings(CIB)[4::2]:
         write(tmp_path, {"cib.xml": part})
-        with incident_of(tmp_path) as incident:
-            assert not is_down_now(incident, "web"), part
-            assert is_node_up(incident, "beta") is not False, part
+        with data_of(tmp_path) as data:
+            assert not is_down_now(data, "web"), part
+            assert is_node_up(data, "beta") is not False, part
         assert "Rehearsed" not in audited(tmp_path), part
     write(tmp_path, {"cib.xml": CIB})
     assert "Rehearsed" in audited(tmp_path)
@@ -169,9 +169,9 @@ def test_a_known_message_is_explained_beside_another_finding(tmp_path):
 def test_a_cib_is_read_in_the_encoding_that_an_editor_gave_it(tmp_path, value, encoding, declared):
     head = f'<?xml version="1.0" encoding="{declared}"?>\n' if declared else ""
     (tmp_path / "cib.xml").write_bytes((head + CIB.replace("VALUE", value)).encode(encoding))
-    with incident_of(tmp_path) as incident:
-        assert incident.inputs[0].skipped is None
-        assert incident.snapshots[0].parameters == {"web": {"fake": value}}
+    with data_of(tmp_path) as data:
+        assert data.inputs[0].skipped is None
+        assert data.snapshots[0].parameters == {"web": {"fake": value}}
 
 
 def test_a_file_of_knowledge_with_another_ending_is_used_or_named(tmp_path):

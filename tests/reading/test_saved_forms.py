@@ -10,7 +10,7 @@ from datetime import timezone
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.reading.saved_forms import LOG, OF_BOTH, STATUS
 
 ENTRIES = [re.fullmatch(r"\w+ \d+ (\S+) (\S+) ([^\s\[]+)\[(\d+)\]:\s*(.*)", line).groups() for line in LOG.splitlines()]
@@ -84,8 +84,8 @@ def first_finding(folder, text):
     """Return rule, node and resource of the first finding on a saved text, and the second of the failure."""
     path = folder / "saved"
     path.write_bytes(text if isinstance(text, bytes) else text.encode())
-    with read_incident([str(path)], timezone.utc, lambda _: None, jobs=1) as (incident, problems):
-        first = findings_of(incident)[0]
+    with read_cluster_data([str(path)], timezone.utc, lambda _: None, jobs=1) as (data, problems):
+        first = findings_of(data)[0]
         assert problems == []
         return first.rule, first.node, first.resource, str(first.time)[5:19]
 

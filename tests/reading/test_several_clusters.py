@@ -75,9 +75,9 @@ def status(*names):
 def test_the_files_of_the_other_cluster_are_listed_as_such(tmp_path):
     for name, text in {"shop": SHOP, "mail": MAIL, "mail-status": [status("mail1", "mail2")]}.items():
         (tmp_path / name).write_text("".join(text))
-    incident = ha_report.load(tmp_path).incident
-    assert [entry.path for entry in incident.inputs if entry.skipped == "of another cluster"] == ["mail", "mail-status"]
-    assert not incident.snapshots
+    data = ha_report.load(tmp_path).incident
+    assert [entry.path for entry in data.inputs if entry.skipped == "of another cluster"] == ["mail", "mail-status"]
+    assert not data.snapshots
 
 
 def test_partitions_that_a_status_lists_together_are_one_cluster(central):

@@ -14,7 +14,7 @@ from collectors.archives.unpack import unpack
 from ha_report.cluster.config.lookups import configurations, sbd_settings
 from ha_report.commands.analyze import analyze
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from parsers.source_files import MemberChoice
 from tests.reading.sos_report import DECOY, LOG, SOS, TOP, read_packed, tar_with
 from tests.reading.sources import AGENT, RESULT, failed, inputs, read, write
@@ -22,11 +22,11 @@ from tests.support.archives import link, member, tar_of
 
 
 def zip_with(files):
-    data = io.BytesIO()
-    with zipfile.ZipFile(data, "w") as archive:
+    written = io.BytesIO()
+    with zipfile.ZipFile(written, "w") as archive:
         for name, text in files.items():
             archive.writestr(f"{TOP}/{name}", text)
-    return data.getvalue()
+    return written.getvalue()
 
 
 PACKED = {
@@ -40,18 +40,16 @@ PACKED = {
 
 @pytest.mark.parametrize("form", ["folder", *PACKED])
 def test_of_a_sosreport_the_files_about_the_cluster_are_read_and_the_others_counted(tmp_path, form):
-    incident, problems = (
-        read(write(tmp_path / "case", SOS)) if form == "folder" else read_packed(tmp_path, PACKED[form])
-    )
-    assert (failed(incident), problems) == (["r_ip"], [])
-    assert {path: entry.format for path, entry in inputs(incident).items()} == {
+    data, problems = read(write(tmp_path / "case", SOS)) if form == "folder" else read_packed(tmp_path, PACKED[form])
+    assert (failed(data), problems) == (["r_ip"], [])
+    assert {path: entry.format for path, entry in inputs(data).items()} == {
         "sos_commands/host/hostname": None,
         "sos_commands/networking/ip_-o_addr": "ip-addr",
         LOG: "pacemaker-2",
     }
     assert (
         "case: 5 files are not about the cluster and were not opened: proc/ (2), etc/ (1), sys/ (1), var/ (1)."
-        in incident.notes[-1]
+        in data.notes[-1]
     )
 
 
@@ -72,29 +70,29 @@ def test_unrelated_members_have_a_limit_of_their_own(tmp_path):
 
 
 @pytest.mark.parametrize(
-    "damaged", [lambda data, at: data[: at + 600], lambda data, at: data[:at] + b"?" + data[at + 1 :]]
+    "damaged", [lambda written, at: written[: at + 600], lambda written, at: written[:at] + b"?" + written[at + 1 :]]
 )
 def test_damage_among_unrelated_members_is_named(tmp_path, damaged):
-    data = tar_with({LOG: RESULT, **SOS}, tar_format=tarfile.GNU_FORMAT)
-    incident, problems = read_packed(tmp_path, damaged(data, data.index(f"{TOP}/sys/".encode())))
-    assert failed(incident) == ["r_ip"]
+    written = tar_with({LOG: RESULT, **SOS}, tar_format=tarfile.GNU_FORMAT)
+    data, problems = read_packed(tmp_path, damaged(written, written.index(f"{TOP}/sys/".encode())))
+    assert failed(data) == ["r_ip"]
     assert "3 files could be read" in problems[0]
 
 
 def test_an_archive_that_only_looks_like_a_sosreport_is_read_whole(tmp_path):
-    incident, _ = read_packed(tmp_path, tar_with({"proc/1/cmdline": "init\n", "home/me/notes": RESULT}))
-    assert failed(incident) == ["r_ip"]
-    assert not any("not opened" in note for note in incident.notes)
+    data, _ = read_packed(tmp_path, tar_with({"proc/1/cmdline": "init\n", "home/me/notes": RESULT}))
+    assert failed(data) == ["r_ip"]
+    assert not any("not opened" in note for note in data.notes)
 
 
 @pytest.mark.parametrize(
     "to_log", [link(f"{TOP}/{LOG}", "../../../srv/log"), link(f"{TOP}/{LOG}", f"{TOP}/srv/log", tarfile.LNKTYPE)]
 )
 def test_a_link_to_an_unrelated_member_is_followed(tmp_path, to_log):
-    incident, _ = read_packed(
+    data, _ = read_packed(
         tmp_path, tar_with({"sos_commands/host/hostname": "node02\n", "srv/log": RESULT}, TOP, to_log)
     )
-    assert failed(incident) == ["r_ip"]
+    assert failed(data) == ["r_ip"]
 
 
 @pytest.mark.parametrize(
@@ -128,19 +126,19 @@ def test_each_sosreport_in_a_folder_has_its_own_node(tmp_path):
 
 def test_of_sos_collect_the_sosreports_are_read_and_not_its_own_log(tmp_path):
     top = "sos-collector-2026-11-23-abcde"
-    data = tar_of(member(f"{top}/sos_logs/sos.log", DECOY.encode()), member(f"{top}/{TOP}.tar", tar_with(SOS)))
-    incident, problems = read_packed(tmp_path, data)
-    assert (failed(incident), problems) == (["r_ip"], [])
-    assert [note.partition(": ")[2] for note in incident.notes[:2]] == [
+    written = tar_of(member(f"{top}/sos_logs/sos.log", DECOY.encode()), member(f"{top}/{TOP}.tar", tar_with(SOS)))
+    data, problems = read_packed(tmp_path, written)
+    assert (failed(data), problems) == (["r_ip"], [])
+    assert [note.partition(": ")[2] for note in data.notes[:2]] == [
         "gathered by sos collect",
         "gathered by sos report on node02",
     ]
 
 
 def test_the_script_of_crm_report_is_not_read_as_a_log(tmp_path):
-    incident, _ = read(write(tmp_path, {"report.summary": "", "collector": DECOY, "node02/my-own.log": RESULT}))
-    assert failed(incident) == ["r_ip"]
-    assert "not opened: collector." in incident.notes[-1]
+    data, _ = read(write(tmp_path, {"report.summary": "", "collector": DECOY, "node02/my-own.log": RESULT}))
+    assert failed(data) == ["r_ip"]
+    assert "not opened: collector." in data.notes[-1]
 
 
 def test_the_zone_of_a_sosreport_is_not_that_of_date_in_utc_or_of_the_kernels_build(tmp_path):
@@ -187,14 +185,14 @@ SUPPORTCONFIG = {
 
 
 def test_of_a_supportconfig_the_sections_about_the_cluster_are_read(tmp_path):
-    incident, problems = read_packed(tmp_path, tar_with(SUPPORTCONFIG, "scc_node02_261123_0300"))
-    assert (failed(incident), problems) == (["r_ip"], [])
-    assert [[resource.id for resource in found.resources] for found in configurations(incident)] == [["r_ip"]]
-    assert sbd_settings(incident)["SBD_STARTMODE"].value == "clean"
-    [disks] = [file.facts for file in incident.facts if file.file == "basic-health-check.txt"]
+    data, problems = read_packed(tmp_path, tar_with(SUPPORTCONFIG, "scc_node02_261123_0300"))
+    assert (failed(data), problems) == (["r_ip"], [])
+    assert [[resource.id for resource in found.resources] for found in configurations(data)] == [["r_ip"]]
+    assert sbd_settings(data)["SBD_STARTMODE"].value == "clean"
+    [disks] = [file.facts for file in data.facts if file.file == "basic-health-check.txt"]
     assert [row[:3] for row in disks.file_systems] == [("/var", 100, False)]
-    assert (inputs(incident)["messages.txt"].events, incident.zone.utcoffset(None)) == (1, timedelta(hours=9))
-    assert "1 file is not about the cluster and was not opened: y2log.txt." in incident.notes[-1]
+    assert (inputs(data)["messages.txt"].events, data.zone.utcoffset(None)) == (1, timedelta(hours=9))
+    assert "1 file is not about the cluster and was not opened: y2log.txt." in data.notes[-1]
 
 
 @pytest.mark.parametrize(
@@ -210,5 +208,5 @@ def test_of_a_supportconfig_the_sections_about_the_cluster_are_read(tmp_path):
 def test_a_missing_unit_is_a_finding_only_if_the_cluster_uses_it(tmp_path, message, counts, other_lines):
     log = "Nov 23 02:01:30 node02 cron[7]: tick\n" * other_lines + f"Nov 23 02:01:35 node02 systemd[1]: {message}\n"
     write(tmp_path, {"messages": log, "crm.txt": "primitive web systemd:nginx \\\n\top monitor interval=10s\n"})
-    with read_incident([str(tmp_path)], None, lambda _: None) as (incident, _):
-        assert any(finding.severity != "notice" for finding in findings_of(incident)) == counts
+    with read_cluster_data([str(tmp_path)], None, lambda _: None) as (data, _):
+        assert any(finding.severity != "notice" for finding in findings_of(data)) == counts

@@ -33,36 +33,36 @@ def test_an_archive_inside_an_archive_is_read(tmp_path, crm_report):
     (sos / "sos_commands" / "host").mkdir(parents=True)
     (sos / "sos_commands" / "host" / "hostname").write_text("node02\n")
     pack(crm_report, sos / "sos_commands" / "pacemaker" / "crm_report.tar.bz2")
-    incident, problems = read(pack(sos, tmp_path / "sos.tar.bz2"))
+    data, problems = read(pack(sos, tmp_path / "sos.tar.bz2"))
     assert problems == []
-    assert [failure.resource for failure in incident.failed_operations] == ["r_ip"]
+    assert [failure.resource for failure in data.failed_operations] == ["r_ip"]
     inner = "sos_commands/pacemaker/crm_report.tar.bz2"
-    assert inputs(incident)[inner].skipped == f"an archive: its files follow as {inner}/"
-    assert f"{inner}/node02/pacemaker.log.extract.txt" in inputs(incident)
-    assert "gathered by sos report on node02" in incident.notes[0]
+    assert inputs(data)[inner].skipped == f"an archive: its files follow as {inner}/"
+    assert f"{inner}/node02/pacemaker.log.extract.txt" in inputs(data)
+    assert "gathered by sos report on node02" in data.notes[0]
 
 
 def test_lines_without_a_host_are_of_the_node_that_the_layout_tells(tmp_path):
     (tmp_path / "sos_commands" / "host").mkdir(parents=True)
     (tmp_path / "sos_commands" / "host" / "hostname").write_text("node07\n")
     (tmp_path / "ha-log").write_text(AGENT)
-    incident, _ = read(tmp_path)
-    assert [event.node for event in incident.event_rows] == ["node07"]
+    data, _ = read(tmp_path)
+    assert [event.node for event in data.event_rows] == ["node07"]
 
 
 def test_lines_without_a_host_are_of_the_node_whose_folder_they_lie_in(tmp_path):
     for node in ("node01", "node02"):
         (tmp_path / node).mkdir()
         (tmp_path / node / "pacemaker.log").write_text(RESULT.replace("node02", node) + AGENT)
-    incident, _ = read(tmp_path)
-    assert [event.node for event in incident.event_rows if event.kind == "agent-error"] == ["node01", "node02"]
+    data, _ = read(tmp_path)
+    assert [event.node for event in data.event_rows if event.kind == "agent-error"] == ["node01", "node02"]
 
 
 def test_a_date_beside_a_log_tells_its_year_and_zone(tmp_path):
     (tmp_path / "ha-log").write_text(RESULT)
     (tmp_path / "date.txt").write_text("Mon Nov 23 02:05:00 JST 2015\n")
-    incident, _ = read(tmp_path)
-    assert incident.failed_operations[0].time.isoformat() == "2015-11-22T17:01:35.575000+00:00"
+    data, _ = read(tmp_path)
+    assert data.failed_operations[0].time.isoformat() == "2015-11-22T17:01:35.575000+00:00"
 
 
 def test_a_line_that_tells_its_second_since_1970_tells_the_zone_and_the_year(tmp_path):
@@ -72,8 +72,8 @@ def test_a_line_that_tells_its_second_since_1970_tells_the_zone_and_the_year(tmp
         + "Nov 22 11:59:03 node02 crmd: [129]: info: process_lrm_event: LRM operation r_ip_start_0 (call=3, rc=1, cib-update=48,"
         " confirmed=true) unknown error\n"
     )
-    incident, _ = read(tmp_path)
-    assert incident.failed_operations[0].time.isoformat() == "2011-11-22T01:59:03+00:00"
+    data, _ = read(tmp_path)
+    assert data.failed_operations[0].time.isoformat() == "2011-11-22T01:59:03+00:00"
 
 
 def test_logs_alone_tell_the_nodes_and_the_dc(tmp_path):
@@ -81,9 +81,9 @@ def test_logs_alone_tell_the_nodes_and_the_dc(tmp_path):
         "Nov 23 02:01:30 node01 crmd: [122]: info: update_dc: Set DC to node01 (3.0.1)\n"
         "Nov 23 02:01:35 node01 heartbeat: [99]: WARN: node node02: is dead\n"
     )
-    incident, _ = read(tmp_path)
-    assert (incident.cluster.dc, incident.cluster.stack) == ("node01", "Heartbeat")
-    assert [(node.name, node.state) for node in incident.nodes] == [("node01", "online"), ("node02", "offline")]
+    data, _ = read(tmp_path)
+    assert (data.cluster.dc, data.cluster.stack) == ("node01", "Heartbeat")
+    assert [(node.name, node.state) for node in data.nodes] == [("node01", "online"), ("node02", "offline")]
 
 
 def test_a_long_time_without_a_line_is_a_gap(tmp_path):
@@ -91,8 +91,8 @@ def test_a_long_time_without_a_line_is_a_gap(tmp_path):
     (tmp_path / "messages").write_text(
         "".join(f"Nov 23 {minute // 60:02}:{minute % 60:02}:00 node01 cron[1]: {'x' * 400}\n" for minute in minutes)
     )
-    incident, _ = read(tmp_path / "messages")
-    [(begin, end)] = incident.inputs[0].gaps_us
+    data, _ = read(tmp_path / "messages")
+    [(begin, end)] = data.inputs[0].gaps_us
     assert 240 <= (end - begin) / 60_000_000 <= 265
 
 
@@ -102,8 +102,8 @@ def test_an_even_log_has_no_gap_however_rare_its_lines(tmp_path):
             f"Nov {day:2} {hour:02}:00:00 node01 cron[1]: {'x' * 5000}\n" for day in range(1, 9) for hour in (3, 15)
         )
     )
-    incident, _ = read(tmp_path / "messages")
-    assert incident.inputs[0].gaps_us == []
+    data, _ = read(tmp_path / "messages")
+    assert data.inputs[0].gaps_us == []
 
 
 SUPPORTCONFIG = """\
@@ -143,12 +143,12 @@ Failed Resource Actions:
 def test_the_sections_of_a_supportconfig_file_are_read_one_by_one(tmp_path):
     (tmp_path / "basic-environment.txt").write_text("Linux node01 5.3.18-24.52-default #1 SMP x86_64\n")
     (tmp_path / "ha.txt").write_text(SUPPORTCONFIG)
-    incident, problems = read(tmp_path)
+    data, problems = read(tmp_path)
     assert problems == []
-    [failure] = incident.failed_operations
+    [failure] = data.failed_operations
     assert (failure.agent, failure.sources[0].file) == ("ocf:heartbeat:IPaddr2", "ha.txt")
     assert SUPPORTCONFIG.split("\n")[failure.sources[0].line - 1].startswith("  * r_ip_start_0")
-    assert "gathered by supportconfig on node01" in incident.notes[0]
+    assert "gathered by supportconfig on node01" in data.notes[0]
 
 
 def test_an_earlier_report_in_a_bundle_is_passed_over(tmp_path):
@@ -158,9 +158,9 @@ def test_an_earlier_report_in_a_bundle_is_passed_over(tmp_path):
         '{\n"schema": "ha-report/1",\n"text": "r_ip_start_0 (node=n, call=6, rc=1, status=complete): e"}'
     )
     (tmp_path / "report.md").write_text("    r_ip_start_0 (node=n2, call=7, rc=1, status=complete): unknown error\n")
-    incident, _ = read(tmp_path)
-    assert len(incident.failed_operations) == 1
-    assert {entry.skipped for entry in incident.inputs} == {None, "written by ha-report"}
+    data, _ = read(tmp_path)
+    assert len(data.failed_operations) == 1
+    assert {entry.skipped for entry in data.inputs} == {None, "written by ha-report"}
 
 
 def test_json_is_no_log(tmp_path):
@@ -180,9 +180,9 @@ def test_a_host_that_syslog_spells_in_another_way_is_the_node_that_the_cluster_n
     )
     agent = f"Nov 23 02:01:35 {host} IPaddr2(r_ip)[158]: ERROR: [findif] failed\n"
     (tmp_path / "messages").write_text(agent + text)
-    incident, _ = read(tmp_path)
-    assert {event.node for event in incident.event_rows} == {name}
-    assert [node.name for node in incident.nodes] == [name]
+    data, _ = read(tmp_path)
+    assert {event.node for event in data.event_rows} == {name}
+    assert [node.name for node in data.nodes] == [name]
 
 
 def test_hosts_that_share_a_first_label_stay_apart(tmp_path):
@@ -213,8 +213,8 @@ def test_a_small_log_that_is_cut_off_is_read_as_far_as_it_goes(tmp_path, pack_lo
     noise = "".join(f"Nov 23 02:01:{second:02} node02 app[{second}]: {'%x' % 7**second}\n" for second in range(40, 60))
     packed = pack_log((RESULT + noise).encode())
     (tmp_path / "ha-log.packed").write_bytes(packed[: len(packed) * 9 // 10])
-    incident, problems = read(tmp_path / "ha-log.packed")
-    assert [failure.resource for failure in incident.failed_operations] == ["r_ip"]
+    data, problems = read(tmp_path / "ha-log.packed")
+    assert [failure.resource for failure in data.failed_operations] == ["r_ip"]
     assert "not read to its end" in problems[0]
 
 
@@ -225,16 +225,16 @@ def test_a_cib_alone_has_the_times_of_its_failures(tmp_path):
         ' operation="start" operation_key="r_ip_start_0" call-id="6" rc-code="1" op-status="0" interval="0"'
         ' last-rc-change="1795399295"/></lrm_resource></lrm_resources></lrm></node_state></status></cib>'
     )
-    incident, _ = read(tmp_path)
-    assert incident.window_us == (1795399295_000_000,) * 2
+    data, _ = read(tmp_path)
+    assert data.window_us == (1795399295_000_000,) * 2
 
 
 def test_a_node_whose_name_is_not_known_yet_is_none(tmp_path):
     """Pacemaker starts before corosync has told it the names."""
     said = "Apr 03 11:01:18 node01 pacemaker-fenced    [1944] (crm_update_peer_state_iter) \tnotice: Node {} state is now member | nodeid=1 previous=unknown source=x"
     (tmp_path / "pacemaker.log").write_text("".join(f"{said.format(name)}\n" for name in ("(null)", "node02")))
-    incident, _ = read(tmp_path)
-    assert [node.name for node in incident.nodes] == ["node01", "node02"]
+    data, _ = read(tmp_path)
+    assert [node.name for node in data.nodes] == ["node01", "node02"]
 
 
 @pytest.mark.parametrize(
@@ -248,16 +248,16 @@ def test_a_node_whose_name_is_not_known_yet_is_none(tmp_path):
 def test_one_result_tells_of_a_role_or_does_not(tmp_path, said, role):
     line = f"Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of {said}\n"
     (tmp_path / "pacemaker.log").write_text(line)
-    incident, _ = read(tmp_path)
-    assert [resource.role for resource in incident.resources if resource.role] == ([role] if role else [])
+    data, _ = read(tmp_path)
+    assert [resource.role for resource in data.resources if resource.role] == ([role] if role else [])
 
 
 def test_a_file_that_ends_before_it_begins_covers_the_time_between(tmp_path):
     """Somebody pasted two excerpts, the later one first."""
     said = "node01 corosync[9]:   [QUORUM] This node is within the primary component and will provide service."
     (tmp_path / "messages").write_text(f"2026-11-23T02:00:00Z {said}\n2026-11-22T02:00:00Z {said}\n")
-    incident, _ = read(tmp_path)
-    begin, end = incident.window_us
+    data, _ = read(tmp_path)
+    begin, end = data.window_us
     assert end - begin == 24 * 3600 * 1_000_000
 
 

@@ -10,7 +10,7 @@ import zipfile
 import pytest
 
 from ha_report.files.destination import NoTemporaryDirectory
-from ha_report.reading import NothingToRead, read_incident, source_base_name
+from ha_report.reading import NothingToRead, read_cluster_data, source_base_name
 from tests.support.archives import member, tar_of
 
 RESULT = (
@@ -38,8 +38,8 @@ def write(tmp_path, monkeypatch):
 def read(*sources):
     """Return the files that tell of a failure, the problems, and the lines of progress."""
     progress = []
-    with read_incident(sources, None, progress.append) as (incident, problems):
-        return [entry.path for entry in incident.inputs if entry.events], problems, progress
+    with read_cluster_data(sources, None, progress.append) as (data, problems):
+        return [entry.path for entry in data.inputs if entry.events], problems, progress
 
 
 def zip_of(name, data):

@@ -7,7 +7,7 @@ from ha_report.cluster.nodes.unit_setup import unit_on
 from ha_report.cluster.operations.cron_and_timer_jobs import jobs_before
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.times import SECOND
 from tests.reading.sos_report import SOS, TOP, read_packed, tar_with
 from tests.reading.sources import read, write
@@ -33,29 +33,29 @@ def supportconfig(folder, files):
     return read(write(folder, {"basic-environment.txt": host} | files))[0]
 
 
-def settings_of_shop(incident):
-    unit = unit_on(incident, "node02", "shop.service")
+def settings_of_shop(data):
+    unit = unit_on(data, "node02", "shop.service")
     return [line.value for line in unit.lines], unit.get("ProtectSystem").path
 
 
 def test_sos_has_the_files_of_a_unit_that_is_not_loaded_and_has_an_alias(tmp_path):
     files = SOS | {"usr/lib/systemd/system/shop.service": UNIT, DROP_IN_PATH[1:]: DROP_IN}
     alias = link(f"{TOP}/etc/systemd/system/a.service", "../../../usr/lib/systemd/system/shop.service")
-    incident = read_packed(tmp_path, tar_with(files, TOP, alias))[0]
-    assert settings_of_shop(incident) == (["shop", "full", "strict"], DROP_IN_PATH)
+    data = read_packed(tmp_path, tar_with(files, TOP, alias))[0]
+    assert settings_of_shop(data) == (["shop", "full", "strict"], DROP_IN_PATH)
 
 
 def test_supportconfig_has_a_unit_in_one_file_and_its_drop_ins_in_another(tmp_path):
     printed = section("/bin/systemctl cat 'shop.service'", f"# /usr/lib/systemd/system/shop.service\n{UNIT}")
     etc = section(DROP_IN_PATH, DROP_IN) + section("/etc/other.conf", "User=other")
-    incident = supportconfig(tmp_path, {"systemd.txt": printed * 2, "etc.txt": etc})
-    assert settings_of_shop(incident) == (["shop", "full", "strict"], DROP_IN_PATH)
+    data = supportconfig(tmp_path, {"systemd.txt": printed * 2, "etc.txt": etc})
+    assert settings_of_shop(data) == (["shop", "full", "strict"], DROP_IN_PATH)
 
 
 def test_ausearch_dates_a_denial_in_the_zone_of_the_node(tmp_path):
     record = "type=AVC msg=audit(11/23/26 01:00:07.000:31) : avc:  denied  { read } for  pid=7 comm=shop"
-    incident = supportconfig(tmp_path, {"security-selinux.txt": section("/sbin/ausearch -m AVC -i", record)})
-    assert [row.time_us // SECOND % 86_400 for row in system_of(incident, "node02").denials] == [7]
+    data = supportconfig(tmp_path, {"security-selinux.txt": section("/sbin/ausearch -m AVC -i", record)})
+    assert [row.time_us // SECOND % 86_400 for row in system_of(data, "node02").denials] == [7]
 
 
 def test_a_rotated_package_log_is_read(tmp_path):
@@ -101,8 +101,8 @@ def test_the_job_of_a_timer_is_found_by_its_description(tmp_path):
         "usr/lib/systemd/system/logrotate.service": "[Unit]\nDescription=Rotate log files\n",
         "var/log/messages": "".join(f"Nov 23 02:00:0{second} node02 {text}\n" for second, text in enumerate(lines)),
     }
-    with read_incident([str(write(tmp_path, files))], None, print) as (incident, _):
-        assert [job.name for job in jobs_before(incident, failures(incident)[0])[0]] == ["Rotate log files"]
+    with read_cluster_data([str(write(tmp_path, files))], None, print) as (data, _):
+        assert [job.name for job in jobs_before(data, failures(data)[0])[0]] == ["Rotate log files"]
 
 
 def test_a_node_keeps_its_name_where_crm_report_lists_its_address(tmp_path):

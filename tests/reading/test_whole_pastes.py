@@ -21,8 +21,8 @@ def pasted(folder, text):
 
 
 def test_the_newest_status_counts_though_it_stands_first(tmp_path):
-    incident = pasted(tmp_path, status("11:00:00", "Stopped") + status("10:00:00", "Started red"))
-    assert [row.role for row in incident.resources] == ["Stopped"]
+    data = pasted(tmp_path, status("11:00:00", "Stopped") + status("10:00:00", "Started red"))
+    assert [row.role for row in data.resources] == ["Stopped"]
 
 
 @pytest.mark.parametrize("time", ["...", "<date>", "4. Mai 10:00"])
@@ -32,8 +32,8 @@ def test_a_failure_is_kept_without_a_readable_time(tmp_path, time):
 
 
 def test_a_date_among_the_lines_gives_them_its_year(tmp_path):
-    incident = pasted(tmp_path, f"# date\nTue May  5 09:00:00 UTC 2020\n{RESULT}error\n")
-    assert instant(incident.event_rows[0].time_us).year == 2020
+    data = pasted(tmp_path, f"# date\nTue May  5 09:00:00 UTC 2020\n{RESULT}error\n")
+    assert instant(data.event_rows[0].time_us).year == 2020
 
 
 def test_the_status_of_drbd_counts_below_a_log(tmp_path):
@@ -56,8 +56,8 @@ def test_a_missing_agent_is_told_from_one_that_misses_something(tmp_path, ending
 
 def test_a_cib_comes_before_the_text_of_pcs(tmp_path):
     cib = '<cib epoch="1"><configuration><resources><primitive id="web" class="lsb" type="web"/></resources></configuration></cib>'
-    incident = read(write(tmp_path, {"cib.xml": cib, "pcs.txt": "Cluster Name: one\nCorosync Nodes:\n red\n"}))[0]
-    assert next(configurations(incident)).source_format == "cib"
+    data = read(write(tmp_path, {"cib.xml": cib, "pcs.txt": "Cluster Name: one\nCorosync Nodes:\n red\n"}))[0]
+    assert next(configurations(data)).source_format == "cib"
 
 
 def test_a_failure_on_a_remote_node_is_not_also_one_of_the_node_with_its_connection(tmp_path):

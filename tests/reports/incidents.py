@@ -2,7 +2,7 @@
 
 from datetime import datetime, timezone
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import (
     ClusterFacts,
     Event,
@@ -100,7 +100,7 @@ def of_rule(finding, name, **changes):
     return finding._replace(rule=name, claim=Claim(rule.topic, rule.depth), **changes)
 
 
-def incident(events=(), **changes):
+def data(events=(), **changes):
     """Return an incident in which nothing is known but what `changes` say."""
     times = [event.time_us for event in events if event.time_us is not None]
     empty = {
@@ -108,7 +108,7 @@ def incident(events=(), **changes):
         "fail_counts": [], "attributes": {}, "snapshots": [], "inputs": [],
         "window_us": (min(times, default=None), max(times, default=None)),
     }  # fmt: skip
-    return Incident(**(empty | {"event_rows": list(events)} | changes))
+    return ClusterData(**(empty | {"event_rows": list(events)} | changes))
 
 
 def event(second, text, **changes):
@@ -187,7 +187,7 @@ def nic_none():
     )
     versions = {"pacemaker": "2.1.5", "corosync": "3.1.7", "resource_agents": "4.12.0", "crmsh": "4.4.1"}
     nodes = [NodeState("node01", "online", ("DC",), 0.0), NodeState("node02", "online", (), 0.2)]
-    return incident(
+    return data(
         sorted(nic_none_events(), key=lambda details: details.time_us),
         sources=["lab/nic-none-one"],
         failed_operations=[FAILED_START],
@@ -211,7 +211,7 @@ def nic_none():
 
 def quiet():
     """Return an incident in which nothing failed."""
-    return incident(
+    return data(
         [event(28.735, "Quorum acquired", kind="quorum", line=144)], inputs=[log("pacemaker.log", "node01", 1, 1)]
     )
 
@@ -233,7 +233,7 @@ def repeating(times=334):
         )
         for details in events
     ]  # fmt: skip
-    return incident(events, failed_operations=failures, inputs=[log("node02/pacemaker.log", "node02", times)])
+    return data(events, failed_operations=failures, inputs=[log("node02/pacemaker.log", "node02", times)])
 
 
 HOSTILE = (
@@ -268,7 +268,7 @@ def hostile():
         FailedOperation(text, text, text, 1, text, 1, 1, text, text, text, BEGIN, (Source(text, 1),))
         for text in HOSTILE
     ]
-    return incident(
+    return data(
         events,
         sources=[everything],
         failed_operations=failures,
@@ -299,7 +299,7 @@ def crowded(number=5_000):
     middle = number // 2
     routine[middle] = START._replace(time_us=routine[middle].time_us, line=middle + 1)
     failed = [FAILED_START._replace(sources=(Source(START.file, middle + 1),))] if number else []
-    return incident(routine, failed_operations=failed, inputs=[log("node01/pacemaker.log", "node01", number)])
+    return data(routine, failed_operations=failed, inputs=[log("node01/pacemaker.log", "node01", number)])
 
 
 def large_cluster():
@@ -352,7 +352,7 @@ def large_cluster():
     quorum = Finding("quorum-lost", "warning", "certain", "The partition of three nodes had no quorum for 41 s",
                      "Three of six nodes are no majority.", time=BEGIN, evidence=(Evidence("a/messages", 1, "Quorum lost"),),
                      remedy=("Add a quorum device.",))  # fmt: skip
-    return incident(
+    return data(
         sorted(events, key=lambda details: details.time_us),
         failed_operations=sorted(failures, key=lambda failed: failed.time),
         cluster=ClusterFacts(
@@ -380,4 +380,4 @@ def long_story(rounds=40):
         for number in range(rounds)
         for second, operation in ((0, "start"), (1, "stop"))
     ]
-    return incident(events, inputs=[log("node01/pacemaker.log", "node01", len(events))])
+    return data(events, inputs=[log("node01/pacemaker.log", "node01", len(events))])

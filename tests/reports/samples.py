@@ -6,7 +6,7 @@ from tests.reports import incidents
 from tests.reports.incidents import NO_ROUTE
 
 SAMPLES = {
-    "nothing known": lambda: (incidents.incident(), []),
+    "nothing known": lambda: (incidents.data(), []),
     "nothing failed": lambda: (incidents.quiet(), []),
     "one failed start": lambda: (incidents.nic_none(), [NO_ROUTE]),
     "one failed start, no rule": lambda: (incidents.nic_none(), []),

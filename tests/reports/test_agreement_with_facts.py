@@ -10,26 +10,26 @@ from reports.content.node_cards import node_cards
 from reports.timeline.affected_lanes import with_members
 from reports.timeline.build_timeline import build_timeline
 from tests.lab.truth.store import STORED
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 from tests.support.long_cases import first_is_quick
 
 
-def bars_beyond_their_facts(incident):
+def bars_beyond_their_facts(data):
     """Yield the bars that begin before all of their facts or end after them, by more than the precision of syslog."""
-    timeline = build_timeline(incident, [], None, for_terminal=False)
+    timeline = build_timeline(data, [], None, for_terminal=False)
     bars = [(lane.name, bar) for lane in with_members(timeline.lanes) for bar in lane.bars if bar.facts]
     assert bars
     for name, bar in bars:
-        begins, ends = zip(*(fact_with_id(incident, fact_id).span for fact_id in bar.facts), strict=True)
+        begins, ends = zip(*(fact_with_id(data, fact_id).span for fact_id in bar.facts), strict=True)
         if microseconds(bar.begin) < min(begins) - SECOND or microseconds(bar.end) > max(ends) + SECOND:
             yield name, bar.state, bar.facts
 
 
 @pytest.mark.parametrize("run", first_is_quick({run.name: run for run in sorted(STORED.iterdir())}))
 def test_bars_and_node_states_agree_with_the_rest_of_the_report(run):
-    with incident_of(run / "in") as incident:
-        assert list(bars_beyond_their_facts(incident)) == []
-        nodes, members = [card.node for card in node_cards(incident, ())], members_of(incident)
+    with data_of(run / "in") as data:
+        assert list(bars_beyond_their_facts(data)) == []
+        nodes, members = [card.node for card in node_cards(data, ())], members_of(data)
     online = {node.name for node in nodes if (node.state or "").startswith(ACTIVE_NODE_STATES)}
     assert online.isdisjoint(node.name for node in members.down)
     assert members.is_split or len(online) == members.online

@@ -15,7 +15,7 @@ from reports.html import page
 from reports.markdown import ticket
 from reports.terminal import full_view
 from tests.reports.html.page_text import of_class, text_lines, timeline_lines, tree_of
-from tests.support.cluster_data import DATA, copied, incident_of
+from tests.support.cluster_data import DATA, copied, data_of
 
 RECORDED = DATA.with_name("views.txt")
 # The views of each case that show something that those of the others do not.
@@ -51,8 +51,8 @@ def timelines(tree):
 
 def written(name):
     """Return the views of a case as text."""
-    with copied(DATA / name) as folder, incident_of(folder) as incident:
-        report = build_report(incident, findings_of(incident), version="VERSION", answers=answers_of(incident))
+    with copied(DATA / name) as folder, data_of(folder) as data:
+        report = build_report(data, findings_of(data), version="VERSION", answers=answers_of(data))
     tree = tree_of(page.render(report))
     views = {
         "terminal": full_view.lines(report, colour=False),

@@ -14,9 +14,9 @@ from reports.report_folder import REPORT_FILES
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
 
 
-def written(dest, incident=None, *, force=False):
-    incident = incident or nic_none()
-    contents = write_report.contents_of(incident, build_report(incident, [NO_ROUTE], version=VERSION))
+def written(dest, data=None, *, force=False):
+    data = data or nic_none()
+    contents = write_report.contents_of(data, build_report(data, [NO_ROUTE], version=VERSION))
     return write_report.write_report(contents, dest, force=force)
 
 

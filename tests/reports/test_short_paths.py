@@ -7,7 +7,7 @@ from reports.html.markup import path_printer
 from reports.html.page import render
 from reports.text.formatting import common_folder
 from tests.reports.incidents import VERSION
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 
 @pytest.mark.parametrize(
@@ -38,7 +38,7 @@ def test_the_lines_behind_the_marks_of_the_timeline_have_the_same_paths(tmp_path
     (tmp_path / "node01" / "syslog").write_text(
         line.format("10", "start", "ok") + line.format("40", "monitor", "error")
     )
-    with incident_of(tmp_path) as made:
+    with data_of(tmp_path) as made:
         page = render(build_report(made, [], version=VERSION))
     places = re.findall(r"<desc[^>]*>([^\t]*)\t", page)
     assert places

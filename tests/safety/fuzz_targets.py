@@ -33,7 +33,7 @@ from ha_report.files import bundle_format
 from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, compression_of, open_decompressed
 from ha_report.files.zstandard import zstd
 from ha_report.knowledge.base import patterns
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from parsers.configuration import cib_configuration, cib_snapshot
 from parsers.documents import read_document
 from parsers.logs.convert_to_utc import DatedLog, DatingParameters, clues_of
@@ -72,51 +72,51 @@ WINDOWS = (Window(), Window(LOOKED_AT_US - 10**11, LOOKED_AT_US))
 NAMES = ("ha-log", "node01/messages", "node02/pacemaker.log", "node01/cib.xml", "crm_mon.txt", "node02/ip_a.txt", "corosync.conf", "date.txt")  # fmt: skip
 
 
-def chance_in(data):
+def chance_in(raw):
     """Return what chooses where a target has a choice: the same input gives the same."""
-    return random.Random(data[:80])  # noqa: S311 - see above
+    return random.Random(raw[:80])  # noqa: S311 - see above
 
 
 def in_folder(target):
     """Give the target an empty folder that is gone behind it."""
 
     @wraps(target)
-    def with_folder(data):
+    def with_folder(raw):
         with tempfile.TemporaryDirectory() as folder:
-            target(data, Path(folder))
+            target(raw, Path(folder))
 
     return with_folder
 
 
-def document(data):
+def document(raw):
     """Read what is recognised for what it is."""
-    head = data[:65536].decode("utf-8", "replace")
-    is_binary(data), is_json(head), latest_date(head), utc_offset(head[:400])
-    read_document(data, xml_format(head) or text_format(head), FILE, UTC)
+    head = raw[:65536].decode("utf-8", "replace")
+    is_binary(raw), is_json(head), latest_date(head), utc_offset(head[:400])
+    read_document(raw, xml_format(head) or text_format(head), FILE, UTC)
 
 
-def any_reader(data):
+def any_reader(raw):
     """Read it as what it may not be."""
-    lines = data.decode("utf-8", "replace").split("\n")
-    reader = chance_in(data).choice((*DOCUMENT_READERS, None))
+    lines = raw.decode("utf-8", "replace").split("\n")
+    reader = chance_in(raw).choice((*DOCUMENT_READERS, None))
     if reader is None:
         crm_mon_text.read(lines, FILE, UTC)
         return
     reader(lines, FILE)
 
 
-def xml(data):
-    tree = xml_tree.parse(data)
+def xml(raw):
+    tree = xml_tree.parse(raw)
     if tree.root is not None:
         cib_snapshot.read(tree.root, FILE)
         cib_configuration.read(tree.root, FILE)
         crm_mon_xml.read(tree.root, FILE, UTC)
 
 
-def log(data):
+def log(raw):
     """Read lines of a log, and make instants of their times."""
     parsed = ParsedLog(InputFile(path=FILE))
-    read_blocks(blocks_of(io.BytesIO(data).readinto), parsed)
+    read_blocks(blocks_of(io.BytesIO(raw).readinto), parsed)
     clues_of(parsed)
     dated_log = DatedLog(
         parsed, "node01", DatingParameters(UTC, year_shift_of(parsed, quoted_year(parsed), LOOKED_AT_US)), {}
@@ -126,17 +126,17 @@ def log(data):
     dated_log.span()
 
 
-def message(data):
+def message(raw):
     """Try as much of the line as is looked at on every row whose anchor it holds: none is behind a header that the scan wants."""
-    for line in data.decode("utf-8", "replace").split("\n")[:20]:
+    for line in raw.decode("utf-8", "replace").split("\n")[:20]:
         for row in PATTERNS:
             row.match(line[:MAX_MESSAGE_LENGTH])
 
 
-def packed(data):
+def packed(raw):
     """Read a log that is packed, and mangled after that."""
-    chance = chance_in(data)
-    stream_of = io.BytesIO(mangled(chance, chance.choice(PACKERS)(data), seeds()))
+    chance = chance_in(raw)
+    stream_of = io.BytesIO(mangled(chance, chance.choice(PACKERS)(raw), seeds()))
     kind = compression_of(stream_of.getvalue())
     try:
         with DecompressedStream(stream_of, kind, fast=chance.random() < 0.5) if kind else stream_of as plain:
@@ -147,18 +147,18 @@ def packed(data):
 
 
 @in_folder
-def archive(data, folder):
+def archive(raw, folder):
     """Open an archive in which something is wrong."""
     container = io.BytesIO()
     with tarfile.open(fileobj=container, mode="w") as tar:
         for name in ("a/ha-log", "b"):
             member = tarfile.TarInfo(name)
-            member.size = len(data)
-            tar.addfile(member, io.BytesIO(data))
-    chance = chance_in(data)
-    whole = mangled(chance, container.getvalue(), [data])
+            member.size = len(raw)
+            tar.addfile(member, io.BytesIO(raw))
+    chance = chance_in(raw)
+    whole = mangled(chance, container.getvalue(), [raw])
     if chance.random() < 0.3:
-        whole = mangled(chance, chance.choice(PACKERS)(whole), [data])
+        whole = mangled(chance, chance.choice(PACKERS)(whole), [raw])
     is_archive(whole[: 1 << 20])
     (folder / "archive").write_bytes(whole)
     unpack(folder / "archive", folder / "into", UnpackLimits(total_bytes=1 << 24))
@@ -167,26 +167,26 @@ def archive(data, folder):
 
 
 @in_folder
-def bundle_opener(data, folder):
+def bundle_opener(raw, folder):
     """Read a folder of a few files, all of them of this one, with or without a window of time."""
-    chance = chance_in(data)
+    chance = chance_in(raw)
     for name in chance.sample(NAMES, chance.choice((1, 2, 4))):
         path = folder / name
         path.parent.mkdir(exist_ok=True)
-        part = mangled(chance, data, [data]) if chance.random() < 0.5 else chance.choice(seeds())
+        part = mangled(chance, raw, [raw]) if chance.random() < 0.5 else chance.choice(seeds())
         path.write_bytes(chance.choice(PACKERS)(part) if chance.random() < 0.2 else part)
     read([(folder, "bundle")], chance.choice((None, UTC)), UTC, ReadOptions(chance.choice(WINDOWS)))
     bundle_format.is_bundle(folder)
 
 
 @in_folder
-def report(data, folder):
+def report(raw, folder):
     """Go all the way, to each form of the report."""
-    (folder / "ha-log").write_bytes(data)
+    (folder / "ha-log").write_bytes(raw)
     try:
-        with read_incident([str(folder / "ha-log")], UTC, lambda _: None) as (incident, _):
-            built = build_report(incident, findings_of(incident), version="0")
-            outputs = (page.render(built), report_json.render(built), ticket.render(built), "".join(events_csv.render(by_column(incident.event_rows))),
+        with read_cluster_data([str(folder / "ha-log")], UTC, lambda _: None) as (data, _):
+            built = build_report(data, findings_of(data), version="0")
+            outputs = (page.render(built), report_json.render(built), ticket.render(built), "".join(events_csv.render(by_column(data.event_rows))),
                     "\n".join(full_view.lines(built, colour=False, encoding="utf-8")))  # fmt: skip
     except UserError:
         return
@@ -197,14 +197,14 @@ def report(data, folder):
 
 
 @in_folder
-def difference(data, folder):
+def difference(raw, folder):
     """Compare it with what it was made of."""
-    (folder / "before").write_bytes(data)
-    (folder / "after").write_bytes(mangled(chance_in(data), data, seeds()))
+    (folder / "before").write_bytes(raw)
+    (folder / "after").write_bytes(mangled(chance_in(raw), raw, seeds()))
     try:
         with (
-            read_incident([str(folder / "before")], UTC, lambda _: None) as (before, _),
-            read_incident([str(folder / "after")], UTC, lambda _: None) as (after, _),
+            read_cluster_data([str(folder / "before")], UTC, lambda _: None) as (before, _),
+            read_cluster_data([str(folder / "after")], UTC, lambda _: None) as (after, _),
         ):
             found = compare((before, findings_of(before)), (after, findings_of(after)), version="0")
     except UserError:
@@ -213,11 +213,11 @@ def difference(data, folder):
     json.loads(difference_outputs.as_json(found))
 
 
-def answer(data):
+def answer(raw):
     """Take it as what a node sends."""
     reading, writing = os.pipe()
     try:
-        os.write(writing, (b"ha-report-stream 1 none 1.0 n\n" + data)[:60_000])
+        os.write(writing, (b"ha-report-stream 1 none 1.0 n\n" + raw)[:60_000])
         os.close(writing)
         wire = stream.PipeReader(reading)
         greeting, begun = stream.read_greeting(wire, 1)
@@ -230,8 +230,8 @@ def answer(data):
 
 
 @in_folder
-def manifest(data, folder):
-    chance = chance_in(data)
+def manifest(raw, folder):
+    chance = chance_in(raw)
     (folder / bundle_format.MANIFEST).write_bytes(mangled(chance, _manifest(), seeds()))
     bundle_format.is_bundle(folder)
 
@@ -244,10 +244,10 @@ def _manifest():
     return json.dumps(manifest).encode()
 
 
-def mask(data):
+def mask(raw):
     """Mask it in both passes, and rename what is in it."""
     redactor = Redactor()
-    first = b"".join(redactor.first_pass("messages", io.BytesIO(data).read, Counter()))
+    first = b"".join(redactor.first_pass("messages", io.BytesIO(raw).read, Counter()))
     second = b"".join(redactor.second_pass("log", io.BytesIO(first).read, Counter()))
     names = Pseudonyms()
     names.learn("cib.xml", second)
@@ -256,9 +256,9 @@ def mask(data):
 
 
 @in_folder
-def files(data, folder):
+def files(raw, folder):
     """Open a file of a bundle as the parsers do."""
-    (folder / "file").write_bytes(data)
+    (folder / "file").write_bytes(raw)
     try:
         with open_decompressed(folder / "file") as file:
             file.read()

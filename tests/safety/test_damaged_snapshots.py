@@ -7,7 +7,7 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.wording.phrases import MAX_LISTED_NAMES, listed
 
 CHANCE = random.Random(8)  # noqa: S311 - the same in every run
@@ -24,11 +24,11 @@ def bundle(tmp_path):
 
 
 def test_a_packed_snapshot_that_is_cut_off_is_read_as_far_as_it_goes(bundle):
-    with read_incident([str(bundle)], None, lambda _line: None) as (incident, _):
-        [cib] = [entry for entry in incident.inputs if entry.path == "node01/cib.xml.gz"]
+    with read_cluster_data([str(bundle)], None, lambda _line: None) as (data, _):
+        [cib] = [entry for entry in data.inputs if entry.path == "node01/cib.xml.gz"]
         assert cib.skipped.startswith("not read to its end: ")
         assert len(CIB) / 2 < cib.bytes < len(CIB)
-        assert len(incident.nodes) > len(NODES) / 2
+        assert len(data.nodes) > len(NODES) / 2
 
 
 def test_a_bundle_with_such_a_snapshot_has_its_report(bundle, tmp_path):

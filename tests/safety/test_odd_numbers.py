@@ -5,7 +5,7 @@ from datetime import timezone
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from reports.content.build_report import build_report
 from reports.html import page as html
 
@@ -52,8 +52,8 @@ def test_a_number_of_many_digits_ends_no_reading(tmp_path, digits):
 
 def failures(folder, lines):
     (folder / "ha-log").write_text("\n".join(lines) + "\n")
-    with read_incident([str(folder / "ha-log")], timezone.utc, lambda _: None) as (incident, _):
-        return [(failure.resource, failure.operation) for failure in incident.failed_operations]
+    with read_cluster_data([str(folder / "ha-log")], timezone.utc, lambda _: None) as (data, _):
+        return [(failure.resource, failure.operation) for failure in data.failed_operations]
 
 
 @pytest.mark.parametrize(
@@ -80,6 +80,6 @@ def test_a_time_that_no_clock_shows_ends_no_reading(tmp_path, when):
 def test_a_report_is_made_of_odd_numbers(tmp_path, line, odd):
     text = "\n".join([RESULT.format(call=12, rc=1), line.format(odd=odd)])
     (tmp_path / "ha-log").write_text(f"{text}\n")
-    with read_incident([str(tmp_path / "ha-log")], timezone.utc, lambda _: None) as (incident, _):
-        rendered = html.render(build_report(incident, findings_of(incident), version="0"))
+    with read_cluster_data([str(tmp_path / "ha-log")], timezone.utc, lambda _: None) as (data, _):
+        rendered = html.render(build_report(data, findings_of(data), version="0"))
     assert "r_ip" in rendered

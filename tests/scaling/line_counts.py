@@ -6,7 +6,7 @@ from contextlib import contextmanager
 
 from ha_report.diagnosis.engine import findings_of
 from reports.content.build_report import build_report
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
 
 OURS = tuple(f"{ROOT / name}/" for name in ("ha_report", "parsers", "reports"))
@@ -57,8 +57,8 @@ def lines_run():
 
 
 def work_on(folder):
-    with lines_run() as counts, incident_of(folder) as incident:
-        build_report(incident, findings_of(incident), version="0")
+    with lines_run() as counts, data_of(folder) as data:
+        build_report(data, findings_of(data), version="0")
     return counts
 
 

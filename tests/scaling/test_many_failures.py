@@ -17,7 +17,7 @@ from reports.exports import report_json
 from reports.html import page
 from reports.text.language import ENGLISH
 from tests.parsers.logs.generated_logs import generator
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 PRIMITIVE = (
     '<primitive id="r{0}" class="ocf" provider="heartbeat" type="{1}"><instance_attributes id="r{0}-ia">'
@@ -60,17 +60,17 @@ def walks_of_a_report(folder, failures):
     folder.mkdir()
     (folder / "cib.xml").write_text(cib_of(failures))
     walks = Counter()
-    with incident_of(folder) as incident:
+    with data_of(folder) as data:
         for name in ("resources", "fail_counts", "failed_operations"):
-            setattr(incident, name, walked(list, name, getattr(incident, name), walks))
-            assert len(getattr(incident, name)) == failures
-        incident.facts = [
+            setattr(data, name, walked(list, name, getattr(data, name), walks))
+            assert len(getattr(data, name)) == failures
+        data.facts = [
             entry._replace(facts=replace(entry.facts, resources=walked(tuple, "configured", entry.facts.resources, walks)))
-            for entry in incident.facts if isinstance(entry.facts, Configuration)
+            for entry in data.facts if isinstance(entry.facts, Configuration)
         ]  # fmt: skip
-        findings = findings_of(incident)
+        findings = findings_of(data)
         assert len({finding.resource for finding in findings} - {None}) == failures
-        report = build_report(incident, findings, version="0")
+        report = build_report(data, findings, version="0")
         for name in ("failure_groups", "findings", "fail_counts"):
             report = replace(report, **{name: walked(tuple, f"{name} shown", getattr(report, name), walks)})
         page.render(report)
@@ -85,18 +85,18 @@ def test_the_lists_of_resources_and_failures_are_walked_as_often_for_twenty_fail
 @pytest.mark.parametrize("kind", ["clone", "group"])
 def test_a_resource_that_holds_itself_in_a_crafted_configuration_has_an_end(tmp_path, kind):
     (tmp_path / "cib.xml").write_text(cib_of(1))
-    with incident_of(tmp_path) as incident:
-        [configuration] = [entry.facts for entry in incident.facts if isinstance(entry.facts, Configuration)]
+    with data_of(tmp_path) as data:
+        [configuration] = [entry.facts for entry in data.facts if isinstance(entry.facts, Configuration)]
         own = replace(configuration.resources[0], id="r_a", kind=kind, children=("r_a", "r_a"))
-        crafted = replace(incident, facts=[FileFacts("cib.xml", None, None, Configuration("cib", resources=(own,)))])
+        crafted = replace(data, facts=[FileFacts("cib.xml", None, None, Configuration("cib", resources=(own,)))])
         assert parents_of(crafted, "r_a") == (own,)
         assert multi_node_resources(crafted) == ({"r_a"} if kind == "clone" else set())
 
 
 def test_the_first_page_of_all_may_have_no_timeline(tmp_path):
     (tmp_path / "cib.xml").write_text(CIB.format("", "", ""))
-    with incident_of(tmp_path) as incident:
-        report = build_report(incident, [], version="0")
+    with data_of(tmp_path) as data:
+        report = build_report(data, [], version="0")
     made = page.page_environment(report, ENGLISH)
     made.bytecode_cache = None  # templates are compiled as on a machine that has made no page yet
     assert report.timeline is None
@@ -107,8 +107,8 @@ def calls_of_a_report(folder, pieces):
     """Return how often each of our functions is called for the findings and the timeline of a long log."""
     folder.mkdir()
     generator().generate("syslog", pieces * 2**20, folder / "syslog", cluster_lines=pieces * 3000, piece=2**20)
-    with incident_of(folder) as incident, cProfile.Profile() as profile:
-        build_report(incident, findings_of(incident), version="0")
+    with data_of(folder) as data, cProfile.Profile() as profile:
+        build_report(data, findings_of(data), version="0")
     stats = pstats.Stats(profile).stats
     return {place: calls for place, (_, calls, *_) in stats.items() if re.search(r"/(ha_report|reports)/", place[0])}
 

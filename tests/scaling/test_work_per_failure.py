@@ -12,7 +12,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.findings import equal_failures
 from tests.cluster.operations.records import BASE, SYSLOG
 from tests.scaling.line_counts import faster_than_linear, lines_run, work_on
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 BAN_AND_SHUTDOWN = (
     "00:00+00:00 red pacemaker-controld[950]:  notice: Result of start operation for web on red: error",
@@ -81,8 +81,8 @@ def test_equal_failures_in_one_second_are_merged_without_comparing_each_with_all
 
 def test_a_failure_with_many_runs_is_hashed_by_one(tmp_path):
     growing.make("failures", 3, tmp_path)
-    with incident_of(tmp_path) as incident:
-        [failure] = failures(incident)
+    with data_of(tmp_path) as data:
+        [failure] = failures(data)
     unhashable = [[]] * 2
     assert hash(failure) == hash(replace(failure, operations=(failure.first, *unhashable)))
 
@@ -96,8 +96,8 @@ def test_each_ban_and_each_shutdown_is_not_compared_with_all_others(tmp_path):
             lines += (f"{hour}:{line}\n" for line in BAN_AND_SHUTDOWN)
         (folder := tmp_path / str(count)).mkdir()
         (folder / "messages").write_text("".join(lines))
-        with incident_of(folder) as incident, lines_run() as counts:
-            findings = findings_of(incident)
+        with data_of(folder) as data, lines_run() as counts:
+            findings = findings_of(data)
         assert {finding.rule for finding in findings} >= {"unexplained", "node-shutdown"}
         assert any("banned from red" in finding.cause for finding in findings)
         return counts

@@ -6,7 +6,7 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
 from tests.scaling.line_counts import faster_than_linear, lines_run
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 HEAD = """Cluster Summary:
   * Current DC: red (version 2.1.5) - partition with quorum
@@ -55,8 +55,8 @@ def test_failed_resources_are_not_compared_each_with_all(state, result, tmp_path
 
 
 def test_of_many_resources_that_failed_within_a_minute_the_first_are_named_and_the_others_counted(tmp_path):
-    with incident_of(status(tmp_path / "in", [0] * 10 + [50, 100, 200])) as incident:
-        causes = {finding.resource: finding.cause for finding in findings_of(incident)}
+    with data_of(status(tmp_path / "in", [0] * 10 + [50, 100, 200])) as data:
+        causes = {finding.resource: finding.cause for finding in findings_of(data)}
     assert "r1, r2, r3, r4, r5, r6, r7 and 3 more failed on red in the same way" in causes["r0"]
     assert "r0, r1, r2, r3, r4, r5, r6 and 4 more failed on red in the same way" in causes["r10"]
     assert "r10 failed on red in the same way" in causes["r11"]

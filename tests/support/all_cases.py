@@ -19,7 +19,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.times import named_zone
 from tests.support import small_cases
-from tests.support.cluster_data import DATA, copied, incident_of
+from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.outputs_agree import full_report
 from tests.support.outside import LISTED, outside_cases, outside_files
 from tests.support.paths import SHARED
@@ -62,16 +62,16 @@ def zone_of(name):
 class Diagnosed:
     """A folder with its incident, findings and report.  The incident is None if nothing in the folder can be read."""
 
-    def __init__(self, folder, incident):
-        self.folder, self.incident = folder, incident
+    def __init__(self, folder, data):
+        self.folder, self.data = folder, data
 
     @cached_property
     def findings(self):
-        return findings_of(self.incident) if self.incident else []
+        return findings_of(self.data) if self.data else []
 
     @cached_property
     def report(self):
-        return full_report(self.incident, self.findings)
+        return full_report(self.data, self.findings)
 
     @property
     def conclusions(self):
@@ -89,7 +89,7 @@ class Case(Diagnosed):
         self.name = name
         folder = cleanup.enter_context(self.copy())
         with mock.patch("ha_report.reading.build", self._build):
-            super().__init__(folder, cleanup.enter_context(self.read(folder)).incident)
+            super().__init__(folder, cleanup.enter_context(self.read(folder)).data)
 
     def _build(self, sources, readings, window):
         """Keep what the parsers have read, so that tests can build incidents from parts of it."""
@@ -105,10 +105,10 @@ class Case(Diagnosed):
         """Give the diagnosis of a copy, in the time zone of the case."""
         with ExitStack() as stack:
             try:
-                incident = stack.enter_context(incident_of(folder, zone_of(self.name)))
+                data = stack.enter_context(data_of(folder, zone_of(self.name)))
             except UserError:
-                incident = None
-            yield Diagnosed(folder, incident)
+                data = None
+            yield Diagnosed(folder, data)
 
 
 class LatestCase(ExitStack):

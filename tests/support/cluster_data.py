@@ -11,7 +11,7 @@ from collectors.archives.unpack import unpack
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead
 from ha_report.evidence.gather import with_evidence
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.support.paths import ROOT
 
 DATA = ROOT / "tests/data/rules"
@@ -43,15 +43,15 @@ def unpack_archives(folder):
 
 
 @contextmanager
-def incident_of(folder, zone=None):
-    with read_incident([str(folder)], zone, lambda _line: None) as (incident, _problems):
-        yield incident
+def data_of(folder, zone=None):
+    with read_cluster_data([str(folder)], zone, lambda _line: None) as (data, _problems):
+        yield data
 
 
 def diagnosed(folder):
     """Return the findings on a folder, while it can be read."""
-    with incident_of(folder) as incident:
-        return findings_of(incident)
+    with data_of(folder) as data:
+        return findings_of(data)
 
 
 def diagnosed_copy(case):
@@ -61,8 +61,8 @@ def diagnosed_copy(case):
 
 def _diagnosis_of_copy(case):
     """Return the nodes of a case, and the findings on it."""
-    with copied(case) as folder, incident_of(folder) as incident:
-        return incident.nodes, findings_of(incident)
+    with copied(case) as folder, data_of(folder) as data:
+        return data.nodes, findings_of(data)
 
 
 diagnosis_once = cache(_diagnosis_of_copy)
@@ -88,6 +88,6 @@ def without_one_line(case, whole):
             yield line, [finding for finding in errors(findings) if finding.confidence == "certain"]
 
 
-def clues(incident, finding, part):
+def clues(data, finding, part):
     """Return the text of one part of a finding's evidence: said, unusual, done or differs."""
-    return " ".join(clue.text for clue in with_evidence(incident, [finding])[0].observed.parts[part])
+    return " ".join(clue.text for clue in with_evidence(data, [finding])[0].observed.parts[part])

@@ -10,28 +10,28 @@ from reports.exports import report_json
 from reports.timeline.affected_lanes import with_members
 
 
-def full_report(incident, findings):
-    return build_report(incident, findings, version="0", answers=answers_of(incident))
+def full_report(data, findings):
+    return build_report(data, findings, version="0", answers=answers_of(data))
 
 
-def disagreements(incident, report):
+def disagreements(data, report):
     """Yield where first line, timeline, story, `why` and report.json differ on what runs at the end."""
-    data = report_json.document_without_events(report)
-    outages = {outage["resource"]: outage["trouble"] for outage in data["state"]["outages"]}
-    troubles = {name: trouble for held, trouble in outages.items() for name in primitives_in(incident, held)}
+    written = report_json.document_without_events(report)
+    outages = {outage["resource"]: outage["trouble"] for outage in written["state"]["outages"]}
+    troubles = {name: trouble for held, trouble in outages.items() for name in primitives_in(data, held)}
     down = {name for name, trouble in troubles.items() if trouble == "down"}
     not_running = {name for name, trouble in troubles.items() if trouble in ("down", "unsure")}
-    broken_groups = {row.parent for row in incident.resources if row.id in not_running}
-    broken_groups |= {parent.id for name in not_running for parent in parents_of(incident, name)}
-    running = {name for name in history_of(incident).periods if is_down_now(incident, name) is False}
+    broken_groups = {row.parent for row in data.resources if row.id in not_running}
+    broken_groups |= {parent.id for name in not_running for parent in parents_of(data, name)}
+    running = {name for name in history_of(data).periods if is_down_now(data, name) is False}
     first_line = " ".join(part.full_text for part in report.state_lines)
     facts = {fact.id: fact for fact, _ in report.facts}
     claims = {
         "the first line has nothing down": {*outages} if "Nothing is down" in first_line else set(),
-        "the list of resources has running": {row["id"] for row in data["resources"] if row["node"] and row["role"] != "Stopped"} & down,
-        "placement has running": {stay["resource"] for stay in data["placement"] if stay["to"] is None} & down,
-        "downtime has down": {gap["resource"] for gap in data["downtime"] if gap["to"] is None} & running,
-        "why has running": {entry["resource"] for entry in data["why"] if entry["verdict"] == "runs"} & down,
+        "the list of resources has running": {row["id"] for row in written["resources"] if row["node"] and row["role"] != "Stopped"} & down,
+        "placement has running": {stay["resource"] for stay in written["placement"] if stay["to"] is None} & down,
+        "downtime has down": {gap["resource"] for gap in written["downtime"] if gap["to"] is None} & running,
+        "why has running": {entry["resource"] for entry in written["why"] if entry["verdict"] == "runs"} & down,
         "the story has down": {facts[name].resource for step in report.story if step.kind == "down-for-good" for name in step.facts} - down,
         "the timeline has down": last_bars(report, "down") - not_running - broken_groups,
         "the timeline has running": (last_bars(report, "started") - down_at_last_moment(report)) & (down | {outage.group for outage in report.state.outages if outage.trouble == "down"}),
@@ -42,7 +42,7 @@ def disagreements(incident, report):
         for finding in report.findings
         if finding.title.startswith(("No logs from", "The logs have no cluster"))
     }
-    if quoted := missing & {event.writer for event in incident.event_rows}:
+    if quoted := missing & {event.writer for event in data.event_rows}:
         yield f"no log is said to be read of {sorted(quoted)}"
 
 

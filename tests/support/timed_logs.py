@@ -4,7 +4,7 @@ import gzip
 from datetime import datetime, timedelta, timezone
 
 from ha_report.times import microseconds
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 MIDNIGHT = datetime(2026, 11, 23, tzinfo=timezone.utc)
 CONTROLLER = "pacemaker-controld[90]:  notice:"
@@ -39,4 +39,4 @@ def write(folder, files):
 
 
 def logs(folder, files):
-    return incident_of(write(folder, files), timezone.utc)
+    return data_of(write(folder, files), timezone.utc)

@@ -36,10 +36,10 @@ def differences(true, found):
         yield f"exit reason {found['exit_reason']!r} for {true['exit_reason']!r}"
 
 
-def against_truth(case, incident):
+def against_truth(case, data):
     """Return the failures that are missing, those that are invented, and what differs in the others."""
     missing, unlike = [], []
-    found = [failure._asdict() for failure in incident.failed_operations]
+    found = [failure._asdict() for failure in data.failed_operations]
     for true in json.loads((case / "truth.json").read_text())["failed_operations"]:
         candidates = [failure for failure in found if is_same_operation(true, failure)]
         if candidates:

@@ -8,7 +8,7 @@ from ha_report.diagnosis.engine import findings_of
 from reports.content.build_report import build_report
 from reports.exports.report_json import document_without_events
 from reports.postmortem.as_markdown import render
-from tests.support.cluster_data import diagnosed, incident_of
+from tests.support.cluster_data import data_of, diagnosed
 from tests.support.timed_logs import line, write
 from tests.vendors.vendor_clusters import NODES, report, result, sudo
 
@@ -184,8 +184,8 @@ def test_the_downtime_covers_a_slow_monitor(tmp_path):
 
 def test_the_postmortem_begins_with_the_reason_for_the_takeover(tmp_path):
     log = [sudo(580, "ha1adm", "HDB stop"), *TAKEOVER, result(610, "start", "hana", outcome="not running")]
-    with incident_of(write(tmp_path, cluster(FORMER, PRIMARY, log))) as incident:
-        text = render(build_report(incident, findings_of(incident), version=""))
+    with data_of(write(tmp_path, cluster(FORMER, PRIMARY, log))) as data:
+        text = render(build_report(data, findings_of(data), version=""))
     assert text.index("stopped it outside") < text.index("is not registered")
 
 
@@ -221,8 +221,8 @@ def test_a_link_without_a_carrier_is_named_but_not_an_idle_bridge(tmp_path):
 
 
 def test_the_export_has_the_periods_of_each_site(tmp_path):
-    with incident_of(write(tmp_path, cluster(PRIMARY, SECONDARY, [LOST, changed(500, "SFAIL", "SOK")]))) as incident:
-        periods = document_without_events(build_report(incident, [], version=""))["hana_replication"]
+    with data_of(write(tmp_path, cluster(PRIMARY, SECONDARY, [LOST, changed(500, "SFAIL", "SOK")]))) as data:
+        periods = document_without_events(build_report(data, [], version=""))["hana_replication"]
     (lapse,) = (row for row in periods if row["sync"] == "SFAIL")
     assert (lapse["node"], lapse["from"][11:19], lapse["to"][11:19]) == ("node02", "00:05:00", "00:08:20")
     last = [(row["node"], row["role"], row["sync"]) for row in periods if row["lasts"]]
@@ -261,7 +261,7 @@ def test_a_refused_takeover_does_not_pass_for_the_reason_why_the_primary_was_los
     offline = "Online: [ node02 ]\n  * OFFLINE: [ node01 ]"
     status = "\n".join(files["crm_mon.txt"]).replace("Online: [ node01 node02 ]", offline)
     files["crm_mon.txt"] = [status.replace("DC: node01", "DC: node02")]
-    with incident_of(write(tmp_path, files)) as incident:
-        text = render(build_report(incident, findings_of(incident), version="1"))
+    with data_of(write(tmp_path, files)) as data:
+        text = render(build_report(data, findings_of(data), version="1"))
     assert "The records do not establish why node01 was lost." in text
     assert "out of sync" in text

@@ -18,7 +18,7 @@ from ha_report.cluster.changes.model import (
     Change,
 )
 from ha_report.cluster.changes.tickets_and_dates import rule_date_changes, ticket_changes
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import COMMAND_CHANGES_CIB, LONGEST_COMMAND, NAMED_COMMAND_CHANGES_CIB
@@ -33,20 +33,18 @@ _BOOT_TOOLS = frozenset({"reboot", "shutdown"})
 _MAX_RECENT_COMMANDS = 20  # searched for the cause of a change
 
 
-@per_incident
-def changes_of(incident: Incident) -> tuple[Change, ...]:
+@per_cluster
+def changes_of(data: ClusterData) -> tuple[Change, ...]:
     """Return what changed, in order of time, without the set-up of a new cluster and the cluster's own updates."""
-    cib_changes, first_resources_us = configuration_changes(incident)
+    cib_changes, first_resources_us = configuration_changes(data)
     constraint_edit_times = {change.subject: change.time_us for change in cib_changes if change.kind == CONSTRAINT}
     dates = [
-        change
-        for change in rule_date_changes(incident)
-        if change.time_us > constraint_edit_times.get(change.subject, 0)
+        change for change in rule_date_changes(data) if change.time_us > constraint_edit_times.get(change.subject, 0)
     ]
-    changes = [*cib_changes, *ticket_changes(incident), *dates, *node_changes(incident)]
+    changes = [*cib_changes, *ticket_changes(data), *dates, *node_changes(data)]
     if not changes:
         return ()
-    begin_us, set_up_us = _input_begin_us(incident), _end_of_set_up_us(incident, first_resources_us)
+    begin_us, set_up_us = _input_begin_us(data), _end_of_set_up_us(data, first_resources_us)
     relevant = (
         change
         for change in changes
@@ -55,19 +53,17 @@ def changes_of(incident: Incident) -> tuple[Change, ...]:
     return tuple(_merge_with_commands(sorted(relevant, key=lambda change: change.time_us)))
 
 
-def _input_begin_us(incident: Incident) -> int:
+def _input_begin_us(data: ClusterData) -> int:
     """Return the earliest time that the input covers; older modification times of files are not reported."""
-    times = (incident.gathered_since_us, *(interval.begin_us for interval in all_run_intervals(incident)[:1]))
+    times = (data.gathered_since_us, *(interval.begin_us for interval in all_run_intervals(data)[:1]))
     return min((time_us for time_us in times if time_us is not None), default=END_OF_TIME)
 
 
-def _end_of_set_up_us(incident: Incident, first_resources_us: int | None) -> int:
+def _end_of_set_up_us(data: ClusterData, first_resources_us: int | None) -> int:
     """Return when the first service of a new cluster started; 0 if the cluster is older than the files."""
     if first_resources_us is None:
-        return end_of_set_up(incident) or 0
-    first = next(
-        (interval for interval in all_run_intervals(incident) if is_user_service(incident, interval.resource)), None
-    )
+        return end_of_set_up(data) or 0
+    first = next((interval for interval in all_run_intervals(data) if is_user_service(data, interval.resource)), None)
     if first is None:
         return first_resources_us
     return first.begin_us if first.begin_us >= first_resources_us - SECOND else 0

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
 from ha_report.cluster.changes.limits import MAX_DIFFS
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import timed_events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Evidence, Source
@@ -70,28 +70,28 @@ class Patch(NamedTuple):
         return self.origin.client in DAEMONS
 
 
-def patches_of(incident: Incident) -> list[Patch]:
+def patches_of(data: ClusterData) -> list[Patch]:
     """Return the logged changes in order of time, each once, though every node logs it."""
     patches: dict[tuple[int, int], Patch] = {}
     counts: Counter[tuple[str, str | None, int]] = Counter()  # a cluster that is set up anew repeats its epochs
-    diff_events = timed_events_of(incident, "cib-diff")[-MAX_DIFFS:]
-    read_ahead(incident, diff_events)
+    diff_events = timed_events_of(data, "cib-diff")[-MAX_DIFFS:]
+    read_ahead(data, diff_events)
     for diff_event in diff_events:
         epoch = int(diff_event.value) if diff_event.value else int(diff_event.reason or 0) + 1
         counts[diff_event.file, diff_event.writer, epoch] += 1
         key = epoch, counts[diff_event.file, diff_event.writer, epoch]
         if key not in patches:
-            lines, origin = diff_at(incident, diff_event)
+            lines, origin = diff_at(data, diff_event)
             patch = Patch(diff_event.time_us, epoch, tuple(_edits(lines)), origin)
             if not (patch.is_made_by_daemon and origin.operation == "cib_replace"):  # a node that joins gets a copy
                 patches[key] = patch
     return list(patches.values())
 
 
-def read_ahead(incident: Incident, diff_events: Iterable[Event]) -> None:
+def read_ahead(data: ClusterData, diff_events: Iterable[Event]) -> None:
     """Read the lines around some events in one pass through each compressed log."""
     for file, file_events in grouped(diff_events, lambda diff_event: diff_event.file).items():
-        incident.quotes.read_ahead(file, map(_prefetch_range, file_events))
+        data.quotes.read_ahead(file, map(_prefetch_range, file_events))
 
 
 class _DiffLine(NamedTuple):
@@ -100,19 +100,19 @@ class _DiffLine(NamedTuple):
     source: Source
 
 
-def diff_at(incident: Incident, diff_event: Event) -> tuple[list[_DiffLine], PatchOrigin]:
+def diff_at(data: ClusterData, diff_event: Event) -> tuple[list[_DiffLine], PatchOrigin]:
     """Return the lines of the diff to which an event belongs, and who asked for it."""
-    host = incident.fields_of(next(_lines_from(incident, diff_event, 1), Evidence("", 0, "")).text).node
-    after, origin = _part_of_diff(incident, diff_event, host, _lines_from(incident, diff_event, 1))
+    host = data.fields_of(next(_lines_from(data, diff_event, 1), Evidence("", 0, "")).text).node
+    after, origin = _part_of_diff(data, diff_event, host, _lines_from(data, diff_event, 1))
     if "@epoch=" not in diff_event.text:
         return after, origin
     # Deletions are logged before the new epoch.
-    before, _ = _part_of_diff(incident, diff_event, host, _lines_from(incident, diff_event, -1))
+    before, _ = _part_of_diff(data, diff_event, host, _lines_from(data, diff_event, -1))
     return [*reversed(before), *after], origin
 
 
 def _part_of_diff(
-    incident: Incident, diff_event: Event, host: str | None, lines: Iterable[Evidence]
+    data: ClusterData, diff_event: Event, host: str | None, lines: Iterable[Evidence]
 ) -> tuple[list[_DiffLine], PatchOrigin]:
     """Return the lines of a diff in one direction, skipping other hosts' lines in a central log."""
     diff_lines: list[_DiffLine] = []
@@ -120,7 +120,7 @@ def _part_of_diff(
     for line in lines:
         if abs(line.line - last) > _MAX_INTERLEAVED_LINES:
             break
-        fields = incident.fields_of(line.text)
+        fields = data.fields_of(line.text)
         message = fields.message.replace("#011", "\t") if fields.node == host else ""
         if line.line != diff_event.line and _NEXT_DIFF.search(message):
             break
@@ -138,16 +138,16 @@ def _prefetch_range(diff_event: Event) -> tuple[int, int]:
     return max(diff_event.line - _FIRST_READ_LINES, 1), diff_event.line + _PREFETCHED_LINES
 
 
-def _lines_from(incident: Incident, diff_event: Event, step: int) -> Iterator[Evidence]:
+def _lines_from(data: ClusterData, diff_event: Event, step: int) -> Iterator[Evidence]:
     """Yield the lines from an event on, or with a `step` of -1 those before it, the nearest first."""
-    if incident.quotes.is_compressed(diff_event.file):  # it was read ahead
-        lines = incident.quotes.line_range(diff_event.file, *_prefetch_range(diff_event))
+    if data.quotes.is_compressed(diff_event.file):  # it was read ahead
+        lines = data.quotes.line_range(diff_event.file, *_prefetch_range(diff_event))
         yield from [line for line in lines if (line.line >= diff_event.line) == (step > 0)][::step]
         return
     for near, far in pairwise((0, _FIRST_READ_LINES, _PREFETCHED_LINES, _MAX_DIFF_LINES)):
         first, end = sorted((diff_event.line + step * near, diff_event.line + step * far))
         if end > 1:
-            yield from incident.quotes.line_range(diff_event.file, max(first, 1), end - 1)[::step]
+            yield from data.quotes.line_range(diff_event.file, max(first, 1), end - 1)[::step]
 
 
 def _edits(lines: Sequence[_DiffLine]) -> Iterator[Edit]:

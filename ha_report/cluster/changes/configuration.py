@@ -9,7 +9,7 @@ from ha_report.cluster.changes.limits import MAX_COMPARED_CIBS
 from ha_report.cluster.changes.model import ADDED, RESOURCE, SETTING, Change
 from ha_report.cluster.changes.revisions import SavedCib, saved_configurations
 from ha_report.cluster.changes.tree import Tree
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import INPUT_BEHIND_DIFF
 from ha_report.files.safe_regex import lazy_compile
 
@@ -29,10 +29,10 @@ class ConfigurationHistory(NamedTuple):
     first_resources_us: int | None = None  # when a new cluster got its first resources
 
 
-def configuration_history(incident: Incident) -> ConfigurationHistory:
+def configuration_history(data: ClusterData) -> ConfigurationHistory:
     """Return the changes in order of their epochs, without the state that programs keep in the configuration."""
-    saved, patches = _sample_cibs(saved_configurations(incident)), patches_of(incident)
-    tracker = _ConfigurationTracker(incident, saved[0] if saved else None)
+    saved, patches = _sample_cibs(saved_configurations(data)), patches_of(data)
+    tracker = _ConfigurationTracker(data, saved[0] if saved else None)
     patch_times = {patch.epoch: patch.time_us for patch in patches}
     steps: list[tuple[int, bool, Patch | SavedCib]] = [(patch.time_us, False, patch) for patch in patches]
     steps += [(patch_times.get(cib.revision.epoch, cib.seen_us), True, cib) for cib in saved]
@@ -57,8 +57,8 @@ def _sample_cibs(saved: list[SavedCib]) -> list[SavedCib]:
 class _ConfigurationTracker:
     """Keeps the current configuration while diffs and CIBs are applied in order."""
 
-    def __init__(self, incident: Incident, first: SavedCib | None) -> None:
-        self._incident = incident
+    def __init__(self, data: ClusterData, first: SavedCib | None) -> None:
+        self._data = data
         self._first_cib = first, self._read(first) if first else None
         self._tree = Tree(self._first_cib[1])
         self._epoch, self._time_us = -1, 0
@@ -68,7 +68,7 @@ class _ConfigurationTracker:
         self.first_resources_us: int | None = None
 
     def _read(self, cib: SavedCib) -> Tree | None:
-        root = self._incident.cibs[cib.file]()
+        root = self._data.cibs[cib.file]()
         return None if root is None else Tree.of(root, cib.file)
 
     def apply_patch(self, patch: Patch) -> list[Change]:

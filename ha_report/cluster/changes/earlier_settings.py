@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from ha_report.cluster.changes.model import ADDED, SETTING, Change
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import (
     FALSE,
     configurations,
@@ -24,53 +24,53 @@ _DURATION = lazy_compile(r"(\d{1,12})([a-z]*)")
 _UNITS_MS = {"": 1000, "s": 1000, "sec": 1000, "ms": 1, "msec": 1, "m": 60_000, "min": 60_000, "h": 3_600_000}
 
 
-def resource_at(incident: Incident, name: str, time_us: int | None) -> ConfiguredResource | None:
+def resource_at(data: ClusterData, name: str, time_us: int | None) -> ConfiguredResource | None:
     """Return a resource as it was configured at a time.  A setting whose earlier value is unknown is left out."""
-    changes = _changes_by_resource(incident).get(base_name(name))
+    changes = _changes_by_resource(data).get(base_name(name))
     if not changes or time_us is None:
-        return resource_of(incident, name)
-    versions = _versions(incident, base_name(name))
+        return resource_of(data, name)
+    versions = _versions(data, base_name(name))
     if not versions:
         return None
     return versions[bisect_right(changes, time_us, key=_earliest_us)]
 
 
-def parameters_at(incident: Incident, name: str, time_us: int | None) -> Mapping[str, str] | None:
+def parameters_at(data: ClusterData, name: str, time_us: int | None) -> Mapping[str, str] | None:
     """Return the parameters of a resource at a time; None if its configuration is not known."""
-    resource = resource_at(incident, name, time_us)
+    resource = resource_at(data, name, time_us)
     return None if resource is None else resource.parameters
 
 
-def meta_at(incident: Incident, name: str, attribute: str, time_us: int | None) -> str | None:
+def meta_at(data: ClusterData, name: str, attribute: str, time_us: int | None) -> str | None:
     """Return a meta attribute at a time: the resource's own, else that of its group or clone, else the default."""
-    for level in resource_and_parents(incident, name):
-        then = resource_at(incident, level.id, time_us)
+    for level in resource_and_parents(data, name):
+        then = resource_at(data, level.id, time_us)
         if then and attribute in then.meta:
             return then.meta[attribute]
-    defaults = next((configuration.rsc_defaults for configuration in configurations(incident)), {})
-    return _cluster_setting_at(incident, f"rsc_defaults {attribute}", time_us, defaults.get(attribute))
+    defaults = next((configuration.rsc_defaults for configuration in configurations(data)), {})
+    return _cluster_setting_at(data, f"rsc_defaults {attribute}", time_us, defaults.get(attribute))
 
 
-def property_at(incident: Incident, name: str, time_us: int | None) -> str | None:
+def property_at(data: ClusterData, name: str, time_us: int | None) -> str | None:
     """Return a cluster property at a time; None if it was not set, or its value then is not known."""
-    return _cluster_setting_at(incident, f"property {name}", time_us, properties_of(incident).get(name))
+    return _cluster_setting_at(data, f"property {name}", time_us, properties_of(data).get(name))
 
 
-def was_fencing_off(incident: Incident, time_us: int | None) -> bool:
+def was_fencing_off(data: ClusterData, time_us: int | None) -> bool:
     """Say whether the configuration turned fencing off at a time."""
-    value = property_at(incident, "fencing-enabled", time_us) or property_at(incident, "stonith-enabled", time_us)
+    value = property_at(data, "fencing-enabled", time_us) or property_at(data, "stonith-enabled", time_us)
     return value is not None and value.lower() in FALSE
 
 
-def was_quorum_ignored(incident: Incident, time_us: int | None) -> bool:
+def was_quorum_ignored(data: ClusterData, time_us: int | None) -> bool:
     """Say whether no-quorum-policy was "ignore" at a time."""
-    return property_at(incident, "no-quorum-policy", time_us) == "ignore"
+    return property_at(data, "no-quorum-policy", time_us) == "ignore"
 
 
-def _cluster_setting_at(incident: Incident, name: str, time_us: int | None, latest: str | None) -> str | None:
+def _cluster_setting_at(data: ClusterData, name: str, time_us: int | None, latest: str | None) -> str | None:
     if time_us is None:
         return latest
-    changes = changes_of_setting(incident, name).get("", ())
+    changes = changes_of_setting(data, name).get("", ())
     return next((change.before for change in changes if _earliest_us(change) > time_us), latest)
 
 
@@ -78,20 +78,20 @@ def _earliest_us(change: Change) -> int:
     return change.since_us or change.time_us
 
 
-@per_incident
-def _changes_by_resource(incident: Incident) -> dict[str, list[Change]]:
-    changes = (change for change in configuration_changes(incident)[0] if change.kind == SETTING)
+@per_cluster
+def _changes_by_resource(data: ClusterData) -> dict[str, list[Change]]:
+    changes = (change for change in configuration_changes(data)[0] if change.kind == SETTING)
     return grouped(sorted(changes, key=_earliest_us), lambda change: change.subject)
 
 
-@per_incident
-def _versions(incident: Incident, name: str) -> list[ConfiguredResource]:
+@per_cluster
+def _versions(data: ClusterData, name: str) -> list[ConfiguredResource]:
     """Return a resource as it was before each of its changes, and as it is now."""
-    latest = resource_of(incident, name)
+    latest = resource_of(data, name)
     if latest is None:
         return []
     versions = [latest]
-    for change in reversed(_changes_by_resource(incident)[name]):
+    for change in reversed(_changes_by_resource(data)[name]):
         versions.append(_before(versions[-1], change))
     return versions[::-1]
 

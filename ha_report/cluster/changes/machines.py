@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.changes.model import BOOT, CHANGED, COMMAND, FILE, KERNEL, PACKAGE, Change
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.node_system import PathStatus, SystemFacts
 from ha_report.cluster.nodes.boots import boots_by_node
 from ha_report.cluster.nodes.node_system import system_of
@@ -36,17 +36,15 @@ _READ_ONLY_COMMAND = lazy_compile(
 )
 
 
-def node_changes(incident: Incident) -> Iterator[Change]:
+def node_changes(data: ClusterData) -> Iterator[Change]:
     """Yield the changes of all nodes."""
-    for node in dict.fromkeys(
-        file.node for file in incident.facts if file.node and isinstance(file.facts, SystemFacts)
-    ):
-        facts = system_of(incident, node)
+    for node in dict.fromkeys(file.node for file in data.facts if file.node and isinstance(file.facts, SystemFacts)):
+        facts = system_of(data, node)
         changes = (*_package_changes(facts), *_file_changes(facts), *_sudo_changes(facts))
         # Several logs can have one entry, with and without fractions of a second.
         distinct = {change._replace(time_us=change.time_us // SECOND, sources=()): change for change in changes}
         yield from (change._replace(node=node) for change in distinct.values())
-    yield from _boot_changes(incident)
+    yield from _boot_changes(data)
 
 
 def _package_changes(facts: SystemFacts) -> Iterator[Change]:
@@ -98,8 +96,8 @@ def _unwrapped(command: str) -> str:
     return _WRAPPERS.sub("", command[shell.end() :].removesuffix("'"))
 
 
-def _boot_changes(incident: Incident) -> Iterator[Change]:
-    for node, boots in boots_by_node(incident).items():
+def _boot_changes(data: ClusterData) -> Iterator[Change]:
+    for node, boots in boots_by_node(data).items():
         for before, boot in zip([None, *boots], boots, strict=False):
             change = Change(boot.time_us, BOOT, "booted", node, after=boot.kernel, node=node, sources=(boot.source,))
             is_new_kernel = before and before.kernel and boot.kernel and before.kernel != boot.kernel

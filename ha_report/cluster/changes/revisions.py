@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Revision
 from ha_report.times import microseconds
 
@@ -21,16 +21,14 @@ class SavedCib(NamedTuple):
     is_input: bool  # the file is a scheduler input
 
 
-@per_incident
-def saved_configurations(incident: Incident) -> list[SavedCib]:
+@per_cluster
+def saved_configurations(data: ClusterData) -> list[SavedCib]:
     """Return one whole CIB for each epoch, in order of time."""
-    collection_times = {file.file: file.time_us for file in incident.facts}
-    stopped_nodes = {file.node for file in incident.inputs if file.marks_stopped_cluster}
-    node_by_complete_cib = {
-        file.path: file.node for file in incident.inputs if file.is_whole and file.path in incident.cibs
-    }
+    collection_times = {file.file: file.time_us for file in data.facts}
+    stopped_nodes = {file.node for file in data.inputs if file.marks_stopped_cluster}
+    node_by_complete_cib = {file.path: file.node for file in data.inputs if file.is_whole and file.path in data.cibs}
     by_epoch: dict[int, SavedCib] = {}
-    for snapshot in incident.snapshots:
+    for snapshot in data.snapshots:
         revision, is_input = snapshot.revision, snapshot.time_us is not None
         if revision is None or snapshot.file not in node_by_complete_cib:
             continue
@@ -39,7 +37,7 @@ def saved_configurations(incident: Incident) -> list[SavedCib]:
             and snapshot.input_name is None
             and node_by_complete_cib[snapshot.file] not in stopped_nodes
         )
-        written_us = _written_us(incident, revision)
+        written_us = _written_us(data, revision)
         collected_us = collection_times.get(snapshot.file) if is_current else None
         seen_us = snapshot.time_us or collected_us or written_us
         if seen_us is not None:
@@ -52,13 +50,13 @@ def saved_configurations(incident: Incident) -> list[SavedCib]:
     return sorted(by_epoch.values(), key=lambda cib: (cib.seen_us, cib.revision.epoch))
 
 
-def _written_us(incident: Incident, revision: Revision) -> int | None:
+def _written_us(data: ClusterData, revision: Revision) -> int | None:
     """Return the time in cib-last-written, "Fri Dec 18 23:12:47 2026", which has no zone."""
     if revision.written is None:
         return None
     try:
         _, month, day, clock, year = revision.written.split()
         written = datetime.fromisoformat(f"{year}-{_MONTHS.index(month) + 1:02}-{day:0>2}T{clock}")
-        return microseconds(written.replace(tzinfo=incident.zone))
+        return microseconds(written.replace(tzinfo=data.zone))
     except (ValueError, OverflowError):
         return None

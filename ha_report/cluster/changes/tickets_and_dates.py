@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from ha_report.cluster.changes.model import RULE, TICKET, Change
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.event_lookups import timed_events_of
 from ha_report.cluster.model.configuration import Constraint
@@ -21,13 +21,13 @@ _DATE = lazy_compile(
 )
 
 
-def ticket_changes(incident: Incident) -> Iterator[Change]:
+def ticket_changes(data: ClusterData) -> Iterator[Change]:
     """Yield how tickets were granted and revoked, by the logs and by the scheduler's inputs."""
     states: dict[tuple[str, str | None], Change] = {}
-    resources_by_ticket = _resources_by_ticket(incident)
-    observations = [(change.time_us, change) for change in _logged_ticket_changes(incident)]
+    resources_by_ticket = _resources_by_ticket(data)
+    observations = [(change.time_us, change) for change in _logged_ticket_changes(data)]
     logged_tickets = {change.subject for _, change in observations}
-    observations += [(change.time_us + STATUS_AGE, change) for change in _saved_ticket_states(incident)]
+    observations += [(change.time_us + STATUS_AGE, change) for change in _saved_ticket_states(data)]
     for _, change in sorted(observations, key=lambda entry: entry[0]):
         key, is_logged = (change.subject, change.name), change.since_us is None
         last = states.get(key)
@@ -47,15 +47,15 @@ def _ticket_change(time_us: int, ticket: str, flag: str, source: Source, *, is_s
     return Change(time_us, TICKET, _EFFECTS[flag, is_set], ticket, flag, after=after, sources=(source,))
 
 
-def _logged_ticket_changes(incident: Incident) -> Iterator[Change]:
-    events = timed_events_of(incident, "ticket-changed")
+def _logged_ticket_changes(data: ClusterData) -> Iterator[Change]:
+    events = timed_events_of(data, "ticket-changed")
     if not events:
         return
     from ha_report.cluster.changes.cib_diffs import diff_at, read_ahead  # noqa: PLC0415 - few clusters have tickets
 
-    read_ahead(incident, events)
+    read_ahead(data, events)
     for event in events:
-        origin = diff_at(incident, event)[1]
+        origin = diff_at(data, event)[1]
         if origin.operation == "cib_replace":
             continue
         for flag, value in _FLAG.findall(event.text):
@@ -64,9 +64,9 @@ def _logged_ticket_changes(incident: Incident) -> Iterator[Change]:
             yield change._replace(node=origin.node, command=origin.client)
 
 
-def _saved_ticket_states(incident: Incident) -> Iterator[Change]:
+def _saved_ticket_states(data: ClusterData) -> Iterator[Change]:
     """Yield the state of each ticket in each input of the scheduler."""
-    for snapshot in incident.snapshots:
+    for snapshot in data.snapshots:
         if snapshot.time_us is None:
             continue
         for ticket in snapshot.tickets:
@@ -75,15 +75,13 @@ def _saved_ticket_states(incident: Incident) -> Iterator[Change]:
                 yield change._replace(since_us=0)
 
 
-def _latest_constraints(incident: Incident) -> tuple[Constraint, ...]:
-    return next(
-        (config.constraints for config in configurations(incident) if config.constraints or config.is_whole), ()
-    )
+def _latest_constraints(data: ClusterData) -> tuple[Constraint, ...]:
+    return next((config.constraints for config in configurations(data) if config.constraints or config.is_whole), ())
 
 
-def _resources_by_ticket(incident: Incident) -> dict[str, list[str]]:
+def _resources_by_ticket(data: ClusterData) -> dict[str, list[str]]:
     resources: dict[str, list[str]] = defaultdict(list)
-    for constraint in _latest_constraints(incident):
+    for constraint in _latest_constraints(data):
         if constraint.kind != "ticket":
             continue
         for word in constraint.text.split():
@@ -91,19 +89,19 @@ def _resources_by_ticket(incident: Incident) -> dict[str, list[str]]:
     return resources
 
 
-def rule_date_changes(incident: Incident) -> Iterator[Change]:
+def rule_date_changes(data: ClusterData) -> Iterator[Change]:
     """Yield the dates in the rules of constraints that passed while the files were written."""
-    begin_us, end_us = incident.window_us
+    begin_us, end_us = data.window_us
     if not begin_us or not end_us:
         return
-    for constraint in _latest_constraints(incident):
+    for constraint in _latest_constraints(data):
         for match in _DATE.finditer(constraint.text):
             from dateutil.parser import isoparse  # noqa: PLC0415 - few configurations have dates
 
             try:
                 date = isoparse(f"{match['day']}T{match['clock'] or '00:00'}{match['zone'] or ''}")
                 if not date.tzinfo:
-                    date = date.replace(tzinfo=incident.zone)
+                    date = date.replace(tzinfo=data.zone)
                 time_us = microseconds(date)
             except (ValueError, OverflowError):
                 continue

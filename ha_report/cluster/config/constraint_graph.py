@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations, members_in, parents_of, states_of
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import base_name
@@ -35,18 +35,18 @@ class ConstraintEdge(NamedTuple):
     is_role_specific: bool = False  # it concerns only the promoted or the unpromoted instance
 
 
-def constraints(incident: Incident, kind: str | None = None) -> list[Constraint]:
+def constraints(data: ClusterData, kind: str | None = None) -> list[Constraint]:
     """Return the constraints, or those of one kind."""
-    configuration = next(configurations(incident), None)
+    configuration = next(configurations(data), None)
     if not configuration:
         return []
     return [row for row in configuration.constraints if kind in (None, row.kind)]
 
 
-def constraints_on(incident: Incident, name: str, kind: str | None = None) -> list[Constraint]:
+def constraints_on(data: ClusterData, name: str, kind: str | None = None) -> list[Constraint]:
     """Return the constraints that name a resource, or the group or clone that holds it."""
-    names = name_and_parent_names(incident, name)
-    return [row for row in constraints(incident, kind) if not names.isdisjoint(row.resources)]
+    names = name_and_parent_names(data, name)
+    return [row for row in constraints(data, kind) if not names.isdisjoint(row.resources)]
 
 
 def is_for_promoted_role(constraint: Constraint) -> bool:
@@ -54,26 +54,26 @@ def is_for_promoted_role(constraint: Constraint) -> bool:
     return _PROMOTED_ROLE.search(constraint.text) is not None
 
 
-def name_and_parent_names(incident: Incident, name: str) -> set[str]:
+def name_and_parent_names(data: ClusterData, name: str) -> set[str]:
     """Return the names by which constraints can refer to a resource: its own, and those of its groups and clones."""
-    parents_in_status = (base_name(state.parent) for state in states_of(incident, name) if state.parent)
-    return {name, base_name(name), *parents_in_status, *(parent.id for parent in parents_of(incident, name))}
+    parents_in_status = (base_name(state.parent) for state in states_of(data, name) if state.parent)
+    return {name, base_name(name), *parents_in_status, *(parent.id for parent in parents_of(data, name))}
 
 
-def outermost_resource(incident: Incident, name: str) -> str:
+def outermost_resource(data: ClusterData, name: str) -> str:
     """Return the outermost group or clone that holds a resource, else the resource."""
-    parents = parents_of(incident, name)
+    parents = parents_of(data, name)
     return parents[-1].id if parents else name
 
 
-@per_incident
-def constraint_edges(incident: Incident) -> list[ConstraintEdge]:
+@per_cluster
+def constraint_edges(data: ClusterData) -> list[ConstraintEdge]:
     """Return all edges, those of groups first."""
-    configuration = next(configurations(incident), None)
+    configuration = next(configurations(data), None)
     groups = [resource for resource in configuration.resources if resource.kind == "group"] if configuration else []
     neighbours = [pair for group in groups for pair in pairwise(group.children)]
     group_edges = [ConstraintEdge(kind, then, first) for first, then in neighbours for kind in ("order", "colocation")]
-    return group_edges + [edge for constraint in constraints(incident) for edge in _edges_of(constraint)]
+    return group_edges + [edge for constraint in constraints(data) for edge in _edges_of(constraint)]
 
 
 def _edges_of(constraint: Constraint) -> Iterator[ConstraintEdge]:
@@ -104,28 +104,28 @@ def _edges_of(constraint: Constraint) -> Iterator[ConstraintEdge]:
                 yield ConstraintEdge("order", first, second, constraint, is_mandatory=False)
 
 
-def linked_resources(incident: Incident, kind: str, name: str) -> Iterator[str]:
+def linked_resources(data: ClusterData, kind: str, name: str) -> Iterator[str]:
     """Yield the resources reachable from `name` over edges of `kind`, the nearest first.  Optional edges count, too."""
-    edges, seen = _adjacency(incident, kind), set()
-    pending = members_in(incident, base_name(name))
+    edges, seen = _adjacency(data, kind), set()
+    pending = members_in(data, base_name(name))
     for current in pending:
-        for needed in (other for alias in name_and_parent_names(incident, current) for other in edges.get(alias, ())):
+        for needed in (other for alias in name_and_parent_names(data, current) for other in edges.get(alias, ())):
             if needed not in seen:
-                new = [member for member in members_in(incident, needed) if member not in seen]
+                new = [member for member in members_in(data, needed) if member not in seen]
                 seen.update(new)
                 pending += new
                 yield from new
 
 
-def is_linked(incident: Incident, kind: str, name: str, needed: str) -> bool:
+def is_linked(data: ClusterData, kind: str, name: str, needed: str) -> bool:
     """Say whether groups and constraints of a kind lead from a resource to another, or to a part of it."""
-    return not set(members_in(incident, needed)).isdisjoint(linked_resources(incident, kind, name))
+    return not set(members_in(data, needed)).isdisjoint(linked_resources(data, kind, name))
 
 
-@per_incident
-def _adjacency(incident: Incident, kind: str) -> dict[str, list[str]]:
+@per_cluster
+def _adjacency(data: ClusterData, kind: str) -> dict[str, list[str]]:
     edges: dict[str, list[str]] = defaultdict(list)
-    for edge in constraint_edges(incident):
+    for edge in constraint_edges(data):
         if edge.kind == kind:
             edges[edge.dependent].append(edge.needed)
             if kind != "order":

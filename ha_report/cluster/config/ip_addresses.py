@@ -5,7 +5,7 @@ Source: heartbeat/IPaddr2 and heartbeat/findif.sh of resource-agents.
 
 from collections.abc import Mapping
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import (
     agent_of,
     agent_type,
@@ -62,10 +62,10 @@ def monitor_found_stopped(failure: Failure) -> bool:
     )
 
 
-@per_incident
-def address_resources(incident: Incident) -> list[tuple[ConfiguredResource, str]]:
+@per_cluster
+def address_resources(data: ClusterData) -> list[tuple[ConfiguredResource, str]]:
     """Return each IP address resource of the latest configuration, with its address."""
-    for configuration in configurations(incident):
+    for configuration in configurations(data):
         pairs = [(resource, resource.parameters["ip"]) for resource in configuration.resources
                  if agent_type(resource.agent) in ADDRESS_AGENTS and ip_of(resource.parameters.get("ip"))]  # fmt: skip
         if pairs:
@@ -73,37 +73,37 @@ def address_resources(incident: Incident) -> list[tuple[ConfiguredResource, str]
     return []
 
 
-def duplicate_addresses(incident: Incident) -> dict[str, list[ConfiguredResource]]:
+def duplicate_addresses(data: ClusterData) -> dict[str, list[ConfiguredResource]]:
     """Return the addresses that are configured for several resources, with these resources.
 
     Clones do not count: LVS has the same address on the loopback interface of each real server.
     """
     duplicates: dict[str, list[ConfiguredResource]] = {}
-    for configuration in configurations(incident):
-        uncloned = (resource for resource in configuration.resources if _is_uncloned_address(incident, resource))
+    for configuration in configurations(data):
+        uncloned = (resource for resource in configuration.resources if _is_uncloned_address(data, resource))
         for address, resources in grouped(uncloned, lambda resource: str(ip_of(resource.parameters["ip"]))).items():
-            if len(resources) > 1 and all(_address_is_current(incident, resource) for resource in resources):
+            if len(resources) > 1 and all(_address_is_current(data, resource) for resource in resources):
                 duplicates.setdefault(address, resources)
     return duplicates
 
 
-def _is_uncloned_address(incident: Incident, resource: ConfiguredResource) -> bool:
+def _is_uncloned_address(data: ClusterData, resource: ConfiguredResource) -> bool:
     return (
         resource.kind == "primitive"
         and agent_type(resource.agent) in ADDRESS_AGENTS
         and ip_of(resource.parameters.get("ip")) is not None
         and "ip" not in resource.by_rule
-        and resource.id not in multi_node_resources(incident)
+        and resource.id not in multi_node_resources(data)
     )
 
 
-def _address_is_current(incident: Incident, resource: ConfiguredResource) -> bool:
+def _address_is_current(data: ClusterData, resource: ConfiguredResource) -> bool:
     """Say whether no later file gives the resource another address."""
-    latest = (parameters_of(incident, resource.id) or {}).get("ip")
+    latest = (parameters_of(data, resource.id) or {}).get("ip")
     return latest is None or ip_of(latest) == ip_of(resource.parameters["ip"])
 
 
-def preceding_address_stop(incident: Incident, failure: Failure) -> Event | None:
+def preceding_address_stop(data: ClusterData, failure: Failure) -> Event | None:
     """Return the last stop of another address on the node, if the failed monitor is the first one after it."""
     failed_us = failure.time_us
     if failed_us is None:
@@ -113,22 +113,22 @@ def preceding_address_stop(incident: Incident, failure: Failure) -> Event | None
         since_us -= 2 * failure.first.interval_ms * 1000
     stops = [
         event
-        for event in between(events_of(incident, "operation-result"), since_us, failed_us - 1)
+        for event in between(events_of(data, "operation-result"), since_us, failed_us - 1)
         if event.operation == "stop" and event.rc == OcfRc.OK and event.node == failure.node
         and event.resource is not None and base_name(event.resource) != failure.resource
-        and agent_type(agent_of(incident, event.resource)) in ADDRESS_AGENTS
+        and agent_type(agent_of(data, event.resource)) in ADDRESS_AGENTS
     ]  # fmt: skip
     return stops[-1] if stops else None
 
 
-def segment_of(incident: Incident, address: str | None, parameters: Mapping[str, str] | None) -> str | None:
+def segment_of(data: ClusterData, address: str | None, parameters: Mapping[str, str] | None) -> str | None:
     """Return the subnet of an address, from its netmask or else from a node's interfaces."""
     if address is None:
         return None
     network = network_of(address, (parameters or {}).get("cidr_netmask"))
     if network is not None and network.prefixlen < network.max_prefixlen:
         return str(network)
-    segments = (segment for node_network in last_networks(incident) for _, segment, _ in node_network.segments())
+    segments = (segment for node_network in last_networks(data) for _, segment, _ in node_network.segments())
     return next(
         (str(network_of(*subnet.split("/", 1))) for subnet in segments if network_contains(subnet, ip_of(address))),
         None,
@@ -140,12 +140,12 @@ def needs_route(parameters: Mapping[str, str]) -> bool:
     return not (parameters.get("nic") and parameters.get("cidr_netmask"))
 
 
-def interfaces_in_segment(incident: Incident, address: str) -> dict[str, tuple[str, Source]]:
+def interfaces_in_segment(data: ClusterData, address: str) -> dict[str, tuple[str, Source]]:
     """Return for each node of the cluster its first interface in the network of an address, if one is up."""
-    nodes = known_nodes(incident)
+    nodes = known_nodes(data)
     return {
         network.node: (base_interface_name(interfaces[0][0]), interfaces[0][1])
-        for network in last_networks(incident)
+        for network in last_networks(data)
         if network.node in (nodes or [network.node])
         and (interfaces := network.in_segment(address))
         and not network.down_in_segment(address)

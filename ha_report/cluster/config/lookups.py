@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.scheduler_listing import agents_listed_by_scheduler
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.grouping import grouped
@@ -50,20 +50,20 @@ TRUE, FALSE = ("true", "on", "yes", "y", "1"), ("false", "off", "no", "n", "0") 
 _CLONE_OPERATIONS = ("promote", "demote", "notify")
 
 
-def configurations(incident: Incident) -> Iterator[Configuration]:
+def configurations(data: ClusterData) -> Iterator[Configuration]:
     """Yield the configurations in the files, the latest first."""
-    return (configuration for _, configuration in _dated_configurations(incident))
+    return (configuration for _, configuration in _dated_configurations(data))
 
 
-@per_incident
-def _dated_configurations(incident: Incident) -> list[tuple[int | None, Configuration]]:
+@per_cluster
+def _dated_configurations(data: ClusterData) -> list[tuple[int | None, Configuration]]:
     """Return the configurations with their times, the latest first.  Stopped nodes miss changes, so they come last."""
-    stopped_nodes = {file.node for file in incident.inputs if file.node and file.marks_stopped_cluster}
-    files = sorted(incident.facts, key=lambda file: file.node not in stopped_nodes)
+    stopped_nodes = {file.node for file in data.inputs if file.node and file.marks_stopped_cluster}
+    files = sorted(data.facts, key=lambda file: file.node not in stopped_nodes)
     config_files = [(file, file.facts) for file in reversed(files) if isinstance(file.facts, Configuration)]
     # A text of pcs or crm may be incomplete, so a whole CIB comes before it.  A scheduler input may be months old.
-    unreliable = {snapshot.file for snapshot in incident.snapshots if snapshot.input_name}
-    unreliable |= {file.path for file in incident.inputs if file.skipped or file.node in stopped_nodes}
+    unreliable = {snapshot.file for snapshot in data.snapshots if snapshot.input_name}
+    unreliable |= {file.path for file in data.inputs if file.skipped or file.node in stopped_nodes}
     cibs = (
         index
         for index, (file, facts) in enumerate(config_files)
@@ -74,26 +74,26 @@ def _dated_configurations(incident: Incident) -> list[tuple[int | None, Configur
     return [(file.time_us, facts) for file, facts in config_files]
 
 
-def _current_configurations(incident: Incident) -> Iterator[Configuration]:
+def _current_configurations(data: ClusterData) -> Iterator[Configuration]:
     """Yield the configurations up to the latest whole CIB: a property that only older ones have was deleted since."""
-    for configuration in configurations(incident):
+    for configuration in configurations(data):
         yield configuration
         if configuration.source_format == "cib" and configuration.properties:
             return
 
 
-def configured_resources(incident: Incident) -> Iterator[ConfiguredResource]:
+def configured_resources(data: ClusterData) -> Iterator[ConfiguredResource]:
     """Yield the resources of all configurations, those of the latest first."""
-    return (resource for configuration in configurations(incident) for resource in configuration.resources)
+    return (resource for configuration in configurations(data) for resource in configuration.resources)
 
 
-@per_incident
-def resource_of(incident: Incident, name: str) -> ConfiguredResource | None:
+@per_cluster
+def resource_of(data: ClusterData, name: str) -> ConfiguredResource | None:
     """Return how the resource `name`, with or without an instance number, is configured.
 
     Files that were collected at the same time are merged.
     """
-    versions = _versions_by_resource(incident).get(base_name(name))
+    versions = _versions_by_resource(data).get(base_name(name))
     if not versions:
         return None
     latest = versions[0][0]
@@ -113,12 +113,10 @@ def resource_of(incident: Incident, name: str) -> ConfiguredResource | None:
     return merged
 
 
-@per_incident
-def _versions_by_resource(incident: Incident) -> dict[str, list[tuple[int | None, ConfiguredResource]]]:
+@per_cluster
+def _versions_by_resource(data: ClusterData) -> dict[str, list[tuple[int | None, ConfiguredResource]]]:
     """Return the configurations of each resource with the time at which they were collected, the latest first."""
-    dated = (
-        (time_us, resource) for time_us, config in _dated_configurations(incident) for resource in config.resources
-    )
+    dated = ((time_us, resource) for time_us, config in _dated_configurations(data) for resource in config.resources)
     return grouped(dated, lambda version: version[1].id)
 
 
@@ -126,10 +124,10 @@ def _within_a_second(first_us: int | None, second_us: int | None) -> bool:
     return first_us is not None and second_us is not None and abs(first_us - second_us) <= SECOND
 
 
-@per_incident
-def parents_of(incident: Incident, name: str) -> tuple[ConfiguredResource, ...]:
+@per_cluster
+def parents_of(data: ClusterData, name: str) -> tuple[ConfiguredResource, ...]:
     """Return the groups and clones that hold the resource `name`, the nearest first."""
-    for parents, names in _parents_by_child(incident):
+    for parents, names in _parents_by_child(data):
         ancestors: list[ConfiguredResource] = []
         member = base_name(name)
         # A damaged file may have a group that contains itself.
@@ -141,33 +139,33 @@ def parents_of(incident: Incident, name: str) -> tuple[ConfiguredResource, ...]:
     return ()
 
 
-@per_incident
-def _parents_by_child(incident: Incident) -> list[tuple[dict[str, ConfiguredResource], frozenset[str]]]:
+@per_cluster
+def _parents_by_child(data: ClusterData) -> list[tuple[dict[str, ConfiguredResource], frozenset[str]]]:
     """Return for each configuration the parent of each resource and the names of all resources, the latest first."""
     parent_maps = []
-    for configuration in configurations(incident):
+    for configuration in configurations(data):
         # The first group that names a resource is its parent: in a dict the last entry stays.
         parents = {child: resource for resource in reversed(configuration.resources) for child in resource.children}
         parent_maps.append((parents, frozenset(resource.id for resource in configuration.resources)))
     return parent_maps
 
 
-def group_of(incident: Incident, name: str) -> ConfiguredResource | None:
+def group_of(data: ClusterData, name: str) -> ConfiguredResource | None:
     """Return the group that holds a resource."""
-    return next((parent for parent in parents_of(incident, name) if parent.kind == "group"), None)
+    return next((parent for parent in parents_of(data, name) if parent.kind == "group"), None)
 
 
-def clone_of(incident: Incident, name: str) -> str:
+def clone_of(data: ClusterData, name: str) -> str:
     """Return the clone or bundle that holds a resource; without one, the resource itself."""
-    return next((parent.id for parent in parents_of(incident, name) if parent.kind in CLONES), name)
+    return next((parent.id for parent in parents_of(data, name) if parent.kind in CLONES), name)
 
 
-def members_in(incident: Incident, name: str) -> list[str]:
+def members_in(data: ClusterData, name: str) -> list[str]:
     """Return a resource and all its descendants, in order."""
     members: dict[str, None] = {}
     pending = [name]
     while pending:
-        resource = resource_of(incident, current := pending.pop())
+        resource = resource_of(data, current := pending.pop())
         if current not in members:  # a damaged file may have a group that contains itself
             members[current] = None
             if resource:
@@ -175,115 +173,111 @@ def members_in(incident: Incident, name: str) -> list[str]:
     return list(members)
 
 
-def primitives_in(incident: Incident, name: str) -> list[str]:
+def primitives_in(data: ClusterData, name: str) -> list[str]:
     """Return the primitives in a group, clone or bundle; for any other resource, its own name."""
     return [
         member
-        for member in members_in(incident, name)
-        if not ((resource := resource_of(incident, member)) and resource.children)
+        for member in members_in(data, name)
+        if not ((resource := resource_of(data, member)) and resource.children)
     ]
 
 
-def resource_and_parents(incident: Incident, name: str) -> list[ConfiguredResource]:
+def resource_and_parents(data: ClusterData, name: str) -> list[ConfiguredResource]:
     """Return a resource and the groups and clones that hold it, the nearest first."""
-    return [level for level in (resource_of(incident, name), *parents_of(incident, name)) if level is not None]
+    return [level for level in (resource_of(data, name), *parents_of(data, name)) if level is not None]
 
 
-def _meta_of(incident: Incident, name: str, attribute: str) -> str:
+def _meta_of(data: ClusterData, name: str, attribute: str) -> str:
     """Return a meta attribute of a resource, which may be inherited from its group or clone."""
-    return next(
-        (level.meta[attribute] for level in resource_and_parents(incident, name) if attribute in level.meta), ""
-    )
+    return next((level.meta[attribute] for level in resource_and_parents(data, name) if attribute in level.meta), "")
 
 
-def is_disabled(incident: Incident, name: str) -> bool:
+def is_disabled(data: ClusterData, name: str) -> bool:
     """Say whether target-role keeps a resource stopped."""
-    return _meta_of(incident, name, "target-role").lower() == "stopped"
+    return _meta_of(data, name, "target-role").lower() == "stopped"
 
 
-def is_promotable(incident: Incident, name: str) -> bool:
+def is_promotable(data: ClusterData, name: str) -> bool:
     """Say whether a resource is a promotable clone, or is inside one."""
     return any(
         level.kind == "master"
         or level.meta.get("promotable", "").lower() in TRUE
         or any(level.parameters.get(count, "0") != "0" for count in ("promoted-max", "masters"))  # of a bundle
-        for level in resource_and_parents(incident, name)
+        for level in resource_and_parents(data, name)
     )
 
 
-def is_user_service(incident: Incident, resource: str) -> bool:
+def is_user_service(data: ClusterData, resource: str) -> bool:
     """Say whether users need the resource: fence devices and connections to remote nodes serve only the cluster."""
-    agent = agent_of(incident, resource)
+    agent = agent_of(data, resource)
     if agent is None:
         return not looks_like_fence_device(resource)
     return not agent.startswith("stonith:") and agent != "ocf:pacemaker:remote"
 
 
-def states_of(incident: Incident, name: str) -> list[ResourceState]:
+def states_of(data: ClusterData, name: str) -> list[ResourceState]:
     """Return the instances of a resource in the last known state; `name` has no instance number."""
-    return _states_by_resource(incident).get(name, [])
+    return _states_by_resource(data).get(name, [])
 
 
-@per_incident
-def _states_by_resource(incident: Incident) -> dict[str, list[ResourceState]]:
-    return grouped(incident.resources, lambda instance: base_name(instance.id))
+@per_cluster
+def _states_by_resource(data: ClusterData) -> dict[str, list[ResourceState]]:
+    return grouped(data.resources, lambda instance: base_name(instance.id))
 
 
-@per_incident
-def properties_of(incident: Incident) -> dict[str, str]:
+@per_cluster
+def properties_of(data: ClusterData) -> dict[str, str]:
     """Return the cluster properties of the latest configuration."""
     properties: dict[str, str] = {}
-    for configuration in _current_configurations(incident):
+    for configuration in _current_configurations(data):
         properties = {**configuration.properties, **properties}
     return properties
 
 
-def fencing_option(incident: Incident, option: str) -> tuple[str, str | None]:
+def fencing_option(data: ClusterData, option: str) -> tuple[str, str | None]:
     """Return the name under which the property "fencing-OPTION" is set, and its value; None if it is not set.
 
     Pacemaker 3.0.2 renamed "stonith-OPTION".  If both are set, the new name counts: lib/common/options.c.
     """
-    properties = properties_of(incident)
+    properties = properties_of(data)
     name = f"fencing-{option}" if f"fencing-{option}" in properties else f"stonith-{option}"
     return name, properties.get(name)
 
 
-def property_source(incident: Incident, *names: str) -> Source | None:
+def property_source(data: ClusterData, *names: str) -> Source | None:
     """Return the line that sets the first of the properties `names` that is set at all."""
-    for configuration in _current_configurations(incident):
+    for configuration in _current_configurations(data):
         for name in names:
             if name in configuration.property_sources:
                 return configuration.property_sources[name]
     return None
 
 
-def parameters_of(incident: Incident, name: str) -> Mapping[str, str] | None:
+def parameters_of(data: ClusterData, name: str) -> Mapping[str, str] | None:
     """Return the parameters of the resource `name`; None if its configuration is not known."""
-    resource = resource_of(incident, name)
+    resource = resource_of(data, name)
     return None if resource is None else resource.parameters
 
 
-def agent_of(incident: Incident, name: str, reported: str | None = None) -> str | None:
+def agent_of(data: ClusterData, name: str, reported: str | None = None) -> str | None:
     """Return the agent of a resource: the `reported` one, else the one that any file names."""
     if reported:
         return reported
-    resource = resource_of(incident, name)
+    resource = resource_of(data, name)
     if resource is not None and resource.agent:
         return resource.agent
-    agent_in_status = next(
-        (instance.agent for instance in states_of(incident, base_name(name)) if instance.agent), None
-    )
+    agent_in_status = next((instance.agent for instance in states_of(data, base_name(name)) if instance.agent), None)
     return (
         agent_in_status
-        or _agents_in_logs(incident).get(base_name(name))
-        or agents_listed_by_scheduler(incident).get(base_name(name))
+        or _agents_in_logs(data).get(base_name(name))
+        or agents_listed_by_scheduler(data).get(base_name(name))
     )
 
 
-@per_incident
-def _agents_in_logs(incident: Incident) -> dict[str, str]:
+@per_cluster
+def _agents_in_logs(data: ClusterData) -> dict[str, str]:
     """Return the agents that log lines name with a resource.  A tag such as "IPaddr2(r_ip)[158]" lacks the class."""
-    lines = events_of(incident, "agent-error", "agent-warning")
+    lines = events_of(data, "agent-error", "agent-warning")
     tagged = {
         base_name(event.resource): event.program
         for event in lines
@@ -292,7 +286,7 @@ def _agents_in_logs(incident: Incident) -> dict[str, str]:
     for event in lines:
         if event.resource and event.program and event.program.startswith(_FENCE_PLUGIN_PREFIX):
             tagged[base_name(event.resource)] = f"stonith:{event.program}"
-    by_hand = (event.text for event in events_of(incident, "operation-result") if event.text.startswith("Operation "))
+    by_hand = (event.text for event in events_of(data, "operation-result") if event.text.startswith("Operation "))
     return tagged | {base_name(match[1]): match[2] for text in by_hand if (match := _RUN_BY_HAND.match(text))}
 
 
@@ -301,75 +295,72 @@ def agent_type(agent: str | None) -> str | None:
     return agent.rsplit(":", 1)[-1] if agent else None
 
 
-def known_nodes(incident: Incident) -> list[str]:
+def known_nodes(data: ClusterData) -> list[str]:
     """Return the names of the cluster's nodes in snapshots, configuration and logs, except those that corosync.conf lacks."""
-    names = [node.name for node in incident.nodes]
-    for configuration in _current_configurations(incident):
+    names = [node.name for node in data.nodes]
+    for configuration in _current_configurations(data):
         names += configuration.nodes
-    return [name for name in dict.fromkeys(names) if name not in incident.strangers]
+    return [name for name in dict.fromkeys(names) if name not in data.strangers]
 
 
-def corosync_node_list(incident: Incident) -> tuple[Member, ...]:
+def corosync_node_list(data: ClusterData) -> tuple[Member, ...]:
     """Return the nodes in corosync.conf; of several such files, the longest list."""
-    files = {file.path for file in incident.inputs if file.format == "corosync.conf"}
-    lists = (file.facts.nodes for file in incident.facts if file.file in files and isinstance(file.facts, StackFacts))
+    files = {file.path for file in data.inputs if file.format == "corosync.conf"}
+    lists = (file.facts.nodes for file in data.facts if file.file in files and isinstance(file.facts, StackFacts))
     return max(lists, key=len, default=())
 
 
-def failure_timeout_of(incident: Incident, name: str) -> str | None:
+def failure_timeout_of(data: ClusterData, name: str) -> str | None:
     """Return the failure-timeout of a resource; None if none is set."""
-    defaults = next((configuration.rsc_defaults for configuration in configurations(incident)), {})
-    timeout = _meta_of(incident, name, "failure-timeout") or defaults.get("failure-timeout")
+    defaults = next((configuration.rsc_defaults for configuration in configurations(data)), {})
+    timeout = _meta_of(data, name, "failure-timeout") or defaults.get("failure-timeout")
     return timeout if timeout and timeout.strip("0smh") else None
 
 
-def migration_threshold_of(incident: Incident, name: str) -> str | None:
+def migration_threshold_of(data: ClusterData, name: str) -> str | None:
     """Return the migration-threshold of a resource; None if no configuration has the resource."""
-    defaults = next((configuration.rsc_defaults for configuration in configurations(incident)), {})
-    threshold = _meta_of(incident, name, "migration-threshold") or defaults.get("migration-threshold")
+    defaults = next((configuration.rsc_defaults for configuration in configurations(data)), {})
+    threshold = _meta_of(data, name, "migration-threshold") or defaults.get("migration-threshold")
     if threshold:
         return threshold
-    return "INFINITY" if resource_of(incident, name) else None
+    return "INFINITY" if resource_of(data, name) else None
 
 
-def sbd_settings(incident: Incident, node: str | None = None) -> dict[str, SbdSetting]:
+def sbd_settings(data: ClusterData, node: str | None = None) -> dict[str, SbdSetting]:
     """Return the variables of sbd on a node; if its file is missing, those of another node, which should be the same."""
-    files = [(owner, facts.sbd_settings) for owner, facts in machine_facts(incident) if facts.sbd_settings]
+    files = [(owner, facts.sbd_settings) for owner, facts in machine_facts(data) if facts.sbd_settings]
     chosen = [settings for owner, settings in files if owner == node] or [settings for _, settings in files]
     return {setting.name: setting for setting in chosen[-1]} if chosen else {}
 
 
-def collected_nodes(incident: Incident) -> list[CollectedNode]:
+def collected_nodes(data: ClusterData) -> list[CollectedNode]:
     """Return the result of collecting on each node, from the manifests of bundles."""
-    return [node for _, facts in machine_facts(incident) for node in facts.nodes]
+    return [node for _, facts in machine_facts(data) for node in facts.nodes]
 
 
-def stack_facts(incident: Incident) -> list[StackFacts]:
+def stack_facts(data: ClusterData) -> list[StackFacts]:
     """Return what each file shows of corosync or Heartbeat, the latest last."""
-    return [file.facts for file in incident.facts if isinstance(file.facts, StackFacts)]
+    return [file.facts for file in data.facts if isinstance(file.facts, StackFacts)]
 
 
-def machine_facts(incident: Incident) -> list[tuple[str | None, MachineFacts]]:
+def machine_facts(data: ClusterData) -> list[tuple[str | None, MachineFacts]]:
     """Return what each file shows of a machine, with the file's node, if known."""
-    return [(file.node, file.facts) for file in incident.facts if isinstance(file.facts, MachineFacts)]
+    return [(file.node, file.facts) for file in data.facts if isinstance(file.facts, MachineFacts)]
 
 
-@per_incident
-def multi_node_resources(incident: Incident) -> frozenset[str]:
+@per_cluster
+def multi_node_resources(data: ClusterData) -> frozenset[str]:
     """Return the members of clones and bundles, from the configuration, instance numbers, roles and operations."""
-    kinds = {resource.id: resource.kind for resource in configured_resources(incident)}
+    kinds = {resource.id: resource.kind for resource in configured_resources(data)}
     clones = [name for name, kind in kinds.items() if kind in CLONES]
     # Old versions of crm_mon name the clone alone.
-    cloned = {name for clone in clones for name in members_in(incident, clone)}
+    cloned = {name for clone in clones for name in members_in(data, clone)}
     cloned |= {
-        name
-        for snapshot in incident.snapshots
-        if snapshot.format != "cib"
-        for name in _clones_in_status(snapshot, kinds)
+        name for snapshot in data.snapshots if snapshot.format != "cib" for name in _clones_in_status(snapshot, kinds)
     }
     cloned |= {
         base_name(event.resource)
-        for event in events_of(incident, "operation-result", "action-requested", "action-planned")
+        for event in events_of(data, "operation-result", "action-requested", "action-planned")
         if event.resource and (event.operation in _CLONE_OPERATIONS or base_name(event.resource) != event.resource)
     }
     return frozenset(cloned)

@@ -2,7 +2,7 @@
 
 from itertools import islice
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.core import base_name
 from ha_report.files.safe_regex import lazy_compile
@@ -12,16 +12,16 @@ _MAX_RESOURCES, _LINES_AFTER = 20, 60
 _LISTED = lazy_compile(r"native_print:\s+(?P<resource>[\w.:-]+)(?:\s|#011)+\((?P<agent>\w+:[\w.:@-]+)\):")
 
 
-@per_incident
-def agents_listed_by_scheduler(incident: Incident) -> dict[str, str]:
+@per_cluster
+def agents_listed_by_scheduler(data: ClusterData) -> dict[str, str]:
     """Return the agents by resource.  The list follows the scheduler's reports of failures, and only that part is read."""
-    reports = {event.resource: event for event in events_of(incident, "operation-failed") if event.program == "pengine"}
+    reports = {event.resource: event for event in events_of(data, "operation-failed") if event.program == "pengine"}
     agents = {}
     for report in islice(reports.values(), _MAX_RESOURCES):
         span = report.line, report.line + _LINES_AFTER
-        if incident.quotes.ranges_needing_full_read(report.file, [span]):
+        if data.quotes.ranges_needing_full_read(report.file, [span]):
             continue
-        for line in incident.quotes.line_range(report.file, *span):
+        for line in data.quotes.line_range(report.file, *span):
             if listed := _LISTED.search(line.text):
                 agents[base_name(listed["resource"])] = listed["agent"].replace("::", ":")
     return agents

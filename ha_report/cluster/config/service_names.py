@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 from pathlib import PurePosixPath
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, configured_resources, parameters_of
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.nodes.unit_setup import programs_of_unit
@@ -66,11 +66,11 @@ def programs_of(agent: str | None) -> list[str]:
     return [name, *_PROGRAMS_OF_UNITS.get(name, ())]
 
 
-def service_names(incident: Incident, resource: str, agent: str | None) -> frozenset[str]:
+def service_names(data: ClusterData, resource: str, agent: str | None) -> frozenset[str]:
     """Return the log tags that a service may use, from its agent, resource name, parameters and unit."""
-    values = dict(parameters_of(incident, resource) or {}).values()
+    values = dict(parameters_of(data, resource) or {}).values()
     programs = [PurePosixPath(value.split()[0]).name for value in values if re.match(r"/\S*bin/\S", value)]
-    programs += programs_of_unit(incident, agent)
+    programs += programs_of_unit(data, agent)
     words = re.findall(r"[A-Za-z]{3,}", f"{resource} {agent_type(agent) or ''}")
     known_programs = [name for word in words for name in programs_of(word)] if agent is None else programs_of(agent)
     return frozenset(name.lower() for name in (*known_programs, *programs, *words)) - _COMMON_WORDS
@@ -83,15 +83,15 @@ def matches_program_name(program: str, names: frozenset[str]) -> bool:
     return not names.isdisjoint((program, stem, stem.removesuffix("d")))
 
 
-@per_incident
-def has_hana(incident: Incident) -> bool:
+@per_cluster
+def has_hana(data: ClusterData) -> bool:
     """Say whether a status or a log has the attributes of SAP HANA's agents."""
-    names = {name for snapshot in incident.snapshots for values in snapshot.attributes.values() for name in values}
-    names.update(event.reason for event in events_of(incident, "attribute-changed") if event.reason)
+    names = {name for snapshot in data.snapshots for values in snapshot.attributes.values() for name in values}
+    names.update(event.reason for event in events_of(data, "attribute-changed") if event.reason)
     return any(name.startswith("hana_") for name in names)
 
 
-@per_incident
-def has_sap(incident: Incident) -> bool:
+@per_cluster
+def has_sap(data: ClusterData) -> bool:
     """Say whether the cluster runs HANA or an SAP instance."""
-    return has_hana(incident) or any(agent_type(each.agent) == "SAPInstance" for each in configured_resources(incident))
+    return has_hana(data) or any(agent_type(each.agent) == "SAPInstance" for each in configured_resources(data))

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Need, PathStatus
 from ha_report.cluster.nodes.node_paths import cluster_links, cluster_mounts, is_below
@@ -35,11 +35,11 @@ class Ownership(NamedTuple):
 class NeedTests:
     """The results of the tests that the collector ran on one node."""
 
-    def __init__(self, incident: Incident, node: str) -> None:
-        rows = [row for row in system_of(incident, node).needs if row.resource == "-"]
+    def __init__(self, data: ClusterData, node: str) -> None:
+        rows = [row for row in system_of(data, node).needs if row.resource == "-"]
         self._rows = {(row.kind, row.word(0)): row for row in rows}
         self._access = {(row.word(0), row.word(1)): row for row in rows if row.kind == "access"}
-        self._cluster_paths = (*cluster_mounts(incident), *cluster_links(incident))
+        self._cluster_paths = (*cluster_mounts(data), *cluster_links(data))
 
     def row(self, kind: str, subject: str) -> Need | None:
         """Return the result of the test `kind` for a path or name."""
@@ -106,19 +106,19 @@ class NeedTests:
         return is_below(path, *self._cluster_paths) or is_below(self.real_path(path), *self._cluster_paths)
 
 
-@per_incident
-def need_tests_on(incident: Incident, node: str) -> NeedTests:
+@per_cluster
+def need_tests_on(data: ClusterData, node: str) -> NeedTests:
     """Return the collector's test results for a node."""
-    return NeedTests(incident, node)
+    return NeedTests(data, node)
 
 
-@per_incident
-def are_needs_tested(incident: Incident, resource: str, home: str, spare: str) -> bool:
+@per_cluster
+def are_needs_tested(data: ClusterData, resource: str, home: str, spare: str) -> bool:
     """Say whether both nodes recorded a resource's requirements, and tested all paths that it uses on `home`."""
-    paths = [need.word(0) for need in needs_of(incident, home, resource, *PATH_KINDS)]
+    paths = [need.word(0) for need in needs_of(data, home, resource, *PATH_KINDS)]
     for node in (home, spare):
-        tests = need_tests_on(incident, node)
-        if not (needs_of(incident, node, resource, "service") and tests.row("end", "needs")):
+        tests = need_tests_on(data, node)
+        if not (needs_of(data, node, resource, "service") and tests.row("end", "needs")):
             return False
         if paths and not (tests.row("end", "tests") and all(map(tests.access, paths))):
             return False

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from math import inf
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, time_or_end, timed_between, written_by
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import Evidence, Source
@@ -39,40 +39,40 @@ class Boot(NamedTuple):
     until_us: int = 0  # until when the machine is known to have stayed up
 
 
-@per_incident
-def boots_by_node(incident: Incident) -> dict[str, list[Boot]]:
+@per_cluster
+def boots_by_node(data: ClusterData) -> dict[str, list[Boot]]:
     """Return the boots of each machine in the time of the logs, in order."""
-    nodes = [event.writer for event in events_of(incident, "booted", "machine-stopping")]
-    nodes += [file.node for file in incident.facts if isinstance(file.facts, SystemFacts) and file.facts.boots]
-    by_node = {node: _node_boots(incident, node) for node in dict.fromkeys(nodes) if node}
+    nodes = [event.writer for event in events_of(data, "booted", "machine-stopping")]
+    nodes += [file.node for file in data.facts if isinstance(file.facts, SystemFacts) and file.facts.boots]
+    by_node = {node: _node_boots(data, node) for node in dict.fromkeys(nodes) if node}
     return {node: boots for node, boots in by_node.items() if boots}
 
 
-def next_boot(incident: Incident, node: str, time_us: int) -> Boot | None:
+def next_boot(data: ClusterData, node: str, time_us: int) -> Boot | None:
     """Return the first boot of a node from a time on."""
-    boots = boots_by_node(incident).get(node, [])
+    boots = boots_by_node(data).get(node, [])
     index = bisect_left(boots, time_us, key=lambda boot: boot.time_us)
     return boots[index] if index < len(boots) else None
 
 
-@per_incident
-def without_pacemaker_since(incident: Incident, node: str) -> float:
+@per_cluster
+def without_pacemaker_since(data: ClusterData, node: str) -> float:
     """Return when a machine last booted, if its log shows that only corosync has started since; else infinity."""
-    if not (boots := boots_by_node(incident).get(node)):
+    if not (boots := boots_by_node(data).get(node)):
         return inf
     boot_us = boots[-1].time_us - ROUNDING
-    node_events = written_by(incident, node, ("stack-started", "controller-state", "operation-result"))
+    node_events = written_by(data, node, ("stack-started", "controller-state", "operation-result"))
     programs = {event.program for event in between(node_events, boot_us, END_OF_TIME)}
     return boot_us if programs == {"corosync"} and any(event.program != "corosync" for event in node_events) else inf
 
 
-def _node_boots(incident: Incident, node: str) -> list[Boot]:
-    journal_boots = _listed_boots(incident, node)
-    starts = sorted(_boot_reports(incident, node, journal_boots), key=lambda start: start.time_us)
+def _node_boots(data: ClusterData, node: str) -> list[Boot]:
+    journal_boots = _listed_boots(data, node)
+    starts = sorted(_boot_reports(data, node, journal_boots), key=lambda start: start.time_us)
     boots: list[Boot] = []
     for reports in in_runs(starts, _is_same_boot):
         previous_us = boots[-1].time_us if boots else 0
-        with_tails = [_with_tail(incident, start._replace(previous_us=previous_us)) for start in reports]
+        with_tails = [_with_tail(data, start._replace(previous_us=previous_us)) for start in reports]
         boot = max(with_tails, key=lambda report: (bool(report.tail), report.kernel is not None))
         boot = boot._replace(
             kernel=next((report.kernel for report in reports if report.kernel), None),
@@ -80,14 +80,14 @@ def _node_boots(incident: Incident, node: str) -> list[Boot]:
         )
         if boots:
             boots[-1] = boots[-1]._replace(until_us=boot.last_us or 0)
-        boots.append(boot._replace(until_us=_last_seen_up_us(incident, node)))
+        boots.append(boot._replace(until_us=_last_seen_up_us(data, node)))
     return boots
 
 
-def _listed_boots(incident: Incident, node: str) -> list[ListedBoot]:
+def _listed_boots(data: ClusterData, node: str) -> list[ListedBoot]:
     """Return the boots in the lists of the journal and of wtmp, each once."""
     boots: list[ListedBoot] = []
-    for row in sorted(system_of(incident, node).boots, key=lambda row: (row.first_us, row.last_us is None)):
+    for row in sorted(system_of(data, node).boots, key=lambda row: (row.first_us, row.last_us is None)):
         if not boots or not _is_listed_again(boots[-1], row):
             boots.append(row)
     return boots
@@ -98,27 +98,27 @@ def _is_listed_again(earlier: ListedBoot, row: ListedBoot) -> bool:
     return is_within or row.first_us == earlier.first_us
 
 
-def _boot_reports(incident: Incident, node: str, journal_boots: list[ListedBoot]) -> Iterator[Boot]:
+def _boot_reports(data: ClusterData, node: str, journal_boots: list[ListedBoot]) -> Iterator[Boot]:
     """Yield a Boot for each line that shows one.  Several lines can show the same boot."""
-    kernel_starts, journal_starts = (written_by(incident, node, (kind,)) for kind in ("booted", "journal-started"))
+    kernel_starts, journal_starts = (written_by(data, node, (kind,)) for kind in ("booted", "journal-started"))
     boot_events = timed_between(kernel_starts, 0, END_OF_TIME)
     if not boot_events:
-        for stop in timed_between(written_by(incident, node, ("machine-stopping",)), 0, END_OF_TIME):
+        for stop in timed_between(written_by(data, node, ("machine-stopping",)), 0, END_OF_TIME):
             boot_events += timed_between(journal_starts, stop.time_us, END_OF_TIME)[:1]
-    begin_us, end_us = incident.gathered_since_us, incident.window_us[1]
+    begin_us, end_us = data.gathered_since_us, data.window_us[1]
     for before, row in zip([None, *journal_boots], journal_boots, strict=False):
         if (before or kernel_starts) and begin_us and end_us and begin_us <= row.first_us <= end_us + SAME_BOOT:
             yield Boot(node, row.first_us, row.source, None, last_us=before.last_us if before else None)
             if not kernel_starts:
                 boot_events += timed_between(journal_starts, row.first_us, row.first_us + KERNEL_REPLAYED)[:1]
     for boot_event in dict.fromkeys(boot_events):
-        if not _has_wrong_clock(incident, boot_event):
+        if not _has_wrong_clock(data, boot_event):
             yield Boot(node, boot_event.time_us, Source(boot_event.file, boot_event.line), boot_event.value)
 
 
-def _has_wrong_clock(incident: Incident, boot_event: TimedEvent) -> bool:
+def _has_wrong_clock(data: ClusterData, boot_event: TimedEvent) -> bool:
     """Say whether a machine booted with a clock that was behind: its log has later times in earlier lines."""
-    events = written_by(incident, boot_event.writer)
+    events = written_by(data, boot_event.writer)
     index = bisect_left(events, boot_event.time_us + ROUNDING, key=time_or_end)
     return any(
         event.file == boot_event.file and event.line < boot_event.line for event in events[index : index + _TAIL_LINES]
@@ -133,26 +133,26 @@ def _is_same_boot(reports: list[Boot], start: Boot) -> bool:
     return start.time_us - in_file[0].time_us <= max_delay_us
 
 
-def _with_tail(incident: Incident, boot: Boot) -> Boot:
+def _with_tail(data: ClusterData, boot: Boot) -> Boot:
     """Add to a boot the lines of its machine that precede it in the log."""
-    near = _with_tail_within(incident, boot, _TAIL_LINES)
+    near = _with_tail_within(data, boot, _TAIL_LINES)
     if near.tail:
         return near
-    return _with_tail_within(incident, boot, _MAX_EARLY_LINES + _TAIL_LINES)
+    return _with_tail_within(data, boot, _MAX_EARLY_LINES + _TAIL_LINES)
 
 
-def _with_tail_within(incident: Incident, boot: Boot, distance: int) -> Boot:
+def _with_tail_within(data: ClusterData, boot: Boot, distance: int) -> Boot:
     file, line = boot.source
-    if not incident.quotes.line_count(file):
+    if not data.quotes.line_count(file):
         return boot
-    *lines, first = incident.quotes.line_range(file, max(line - distance, 1), line) or [Evidence(file, line, "")]
-    host, booted_s = incident.fields_of(first.text).node, second_of_day_in(first.text)
+    *lines, first = data.quotes.line_range(file, max(line - distance, 1), line) or [Evidence(file, line, "")]
+    host, booted_s = data.fields_of(first.text).node, second_of_day_in(first.text)
     if booted_s is None:
         return boot
     seconds = {
         row: second
         for row in lines
-        if (second := second_of_day_in(row.text)) is not None and incident.fields_of(row.text).node == host
+        if (second := second_of_day_in(row.text)) is not None and data.fields_of(row.text).node == host
     }
     lines = list(seconds)
     while lines:
@@ -169,16 +169,16 @@ def _date_text(line: Evidence) -> str:
     return line.text.partition(":")[0][:-2]
 
 
-@per_incident
-def _last_seen_up_us(incident: Incident, node: str) -> int:
+@per_cluster
+def _last_seen_up_us(data: ClusterData, node: str) -> int:
     """Return until when the machine is known to be up: to the end, if a collector found its cluster stopped."""
-    node_files = [file for file in incident.inputs if file.node == node]
+    node_files = [file for file in data.inputs if file.node == node]
     if any(file.marks_stopped_cluster for file in node_files):
         return END_OF_TIME
-    ends = (file.last_time_us for file in node_files if file.last_time_us and incident.quotes.line_count(file.path))
+    ends = (file.last_time_us for file in node_files if file.last_time_us and data.quotes.line_count(file.path))
     return max(ends, default=0)
 
 
-def has_booted_since(incident: Incident, node: str, time_us: int | None) -> bool:
+def has_booted_since(data: ClusterData, node: str, time_us: int | None) -> bool:
     """Say whether a machine is known to have booted after a time."""
-    return time_us is not None and any(boot.time_us > time_us for boot in boots_by_node(incident).get(node, ()))
+    return time_us is not None and any(boot.time_us > time_us for boot in boots_by_node(data).get(node, ()))

@@ -8,7 +8,7 @@ without daemons is lost to the others, though the machine and corosync keep runn
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     TimeIndex,
     between,
@@ -32,44 +32,44 @@ _CLUSTER_LAYER = lazy_compile("cluster layer|[Cc]orosync|OpenAIS|CPG API")
 _TERMINATION_SIGNALS = ("15", "2", "1")  # signals that ask a process to end
 
 
-@per_incident
-def daemon_deaths(incident: Incident) -> list[Event]:
+@per_cluster
+def daemon_deaths(data: ClusterData) -> list[Event]:
     """Return each unexpected death of a daemon once, except those during or just after a partition.
 
     If the death itself is not logged, the line about the daemon's restart is used.
     """
-    deaths = distinct_events(events_of(incident, "daemon-died"))
-    respawned = distinct_events(events_of(incident, "daemon-respawned"))
+    deaths = distinct_events(events_of(data, "daemon-died"))
+    respawned = distinct_events(events_of(data, "daemon-respawned"))
     restarted = [event for event in respawned if not _is_death_logged(event, deaths)]
     unexpected = [
         event
-        for event in (*deaths, *restarted, *corosync_deaths(incident))
-        if event.reason not in _TERMINATION_SIGNALS and not _is_near_partition(incident, event)
+        for event in (*deaths, *restarted, *corosync_deaths(data))
+        if event.reason not in _TERMINATION_SIGNALS and not _is_near_partition(data, event)
     ]
     return sorted(unexpected, key=time_or_end)
 
 
-def corosync_deaths(incident: Incident) -> Iterator[TimedEvent]:
+def corosync_deaths(data: ClusterData) -> Iterator[TimedEvent]:
     """Yield the first report each time that Pacemaker on a node lost corosync without a stop of the cluster there."""
     last_loss_times: dict[str | None, int] = {}
-    stops = events_of(incident, "stack-stopping", "stack-stopped", "daemon-stopping")
-    for event in timed_events_of(incident, "connection-lost"):
+    stops = events_of(data, "stack-stopping", "stack-stopped", "daemon-stopping")
+    for event in timed_events_of(data, "connection-lost"):
         time_us = event.time_us
         if not _CLUSTER_LAYER.search(event.value_text):
             continue
         previous_us, last_loss_times[event.writer] = last_loss_times.get(event.writer), time_us
-        starts = logged_by(incident, event.writer, time_us - ORDERLY_STOP, time_us - ROUNDING, "stack-started")
+        starts = logged_by(data, event.writer, time_us - ORDERLY_STOP, time_us - ROUNDING, "stack-started")
         since_us = max([time_us - ORDERLY_STOP, *(start.time_us for start in starts if start.program == COROSYNC)])
         was_stopped = any(stop.writer == event.writer for stop in between(stops, since_us, time_us))
         if not was_stopped and (previous_us is None or previous_us < since_us):
             yield event._replace(kind="daemon-died", value=COROSYNC, reason=None)
 
 
-@per_incident
-def corosync_stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event]]:
+@per_cluster
+def corosync_stops_under_pacemaker(data: ClusterData) -> dict[Event, list[Event]]:
     """Return each stop of corosync while Pacemaker was running, with Pacemaker's reports of the lost connection."""
-    stops = events_of(incident, "stack-stopping", "daemon-stopping")
-    losses = [event for event in events_of(incident, "connection-lost") if _CLUSTER_LAYER.search(event.value_text)]
+    stops = events_of(data, "stack-stopping", "daemon-stopping")
+    losses = [event for event in events_of(data, "connection-lost") if _CLUSTER_LAYER.search(event.value_text)]
     reports_by_stop: dict[Event, list[Event]] = {}
     for stop in distinct_events(event for event in stops if event.program == COROSYNC and has_time(event)):
         time_us = stop.time_us
@@ -79,7 +79,7 @@ def corosync_stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event
             if event.writer == stop.writer
         ]
         starts = timed_between(
-            written_by(incident, stop.writer, ("stack-started",)), time_us - ORDERLY_STOP, time_us - ROUNDING
+            written_by(data, stop.writer, ("stack-started",)), time_us - ORDERLY_STOP, time_us - ROUNDING
         )
         before = between(stops, max([time_us - ORDERLY_STOP, *(start.time_us for start in starts)]), time_us)
         if lost and all(event.program == COROSYNC for event in before if event.writer == stop.writer):
@@ -96,13 +96,13 @@ def _is_death_logged(event: Event, deaths: list[Event]) -> bool:
     )
 
 
-def _is_near_partition(incident: Incident, event: Event) -> bool:
-    return event.time_us is not None and _partition_index(incident).touches(event.time_us, event.time_us)
+def _is_near_partition(data: ClusterData, event: Event) -> bool:
+    return event.time_us is not None and _partition_index(data).touches(event.time_us, event.time_us)
 
 
-@per_incident
-def _partition_index(incident: Incident) -> TimeIndex[Departure]:
-    cut_off = (departure for departure in departures(incident) if departure.kind == "cut off")
+@per_cluster
+def _partition_index(data: ClusterData) -> TimeIndex[Departure]:
+    cut_off = (departure for departure in departures(data) if departure.kind == "cut off")
     return TimeIndex(cut_off, lambda split: (split.time_us, (split.back_us or split.time_us) + AFTER_SPLIT))
 
 
@@ -111,14 +111,14 @@ def outage_of_daemon(death: TimedEvent) -> tuple[int, int]:
     return death.time_us - DAEMON_OUTAGE, death.time_us + DAEMON_OUTAGE
 
 
-def causing_death(incident: Incident, departure: Departure) -> Event | None:
+def causing_death(data: ClusterData, departure: Departure) -> Event | None:
     """Return the death of a daemon that caused the other nodes to lose its node."""
-    return next(_deaths_causing(daemon_deaths(incident), departure), None)
+    return next(_deaths_causing(daemon_deaths(data), departure), None)
 
 
-def departures_caused_by(incident: Incident, deaths: list[Event]) -> Iterator[Departure]:
+def departures_caused_by(data: ClusterData, deaths: list[Event]) -> Iterator[Departure]:
     """Yield the departures that followed from the deaths in `deaths`, which must be sorted by time."""
-    return (departure for departure in departures(incident) if any(_deaths_causing(deaths, departure)))
+    return (departure for departure in departures(data) if any(_deaths_causing(deaths, departure)))
 
 
 def _deaths_causing(deaths: list[Event], departure: Departure) -> Iterator[Event]:

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     between,
@@ -48,31 +48,31 @@ class DepartureReports(NamedTuple):
     back_us: int | None
 
 
-def departure_reports(incident: Incident) -> Iterator[DepartureReports]:
+def departure_reports(data: ClusterData) -> Iterator[DepartureReports]:
     """Yield the reports of each departure, with the times of the node's previous and next join."""
-    by_node: dict[str, list[TimedEvent]] = defaultdict(list, {node: [] for node in sorted(remote_nodes(incident))})
-    reported = _node_state_events(incident)
-    for event in sorted([*reported, *corosync_only_changes(incident, reported)], key=time_or_end):
+    by_node: dict[str, list[TimedEvent]] = defaultdict(list, {node: [] for node in sorted(remote_nodes(data))})
+    reported = _node_state_events(data)
+    for event in sorted([*reported, *corosync_only_changes(data, reported)], key=time_or_end):
         if event.node and event.node != event.writer and has_time(event) and "remote_cache" not in event.text:
             by_node[event.node].append(event)
     for node, events in by_node.items():
-        states = states_of_remote(incident, node, events) if node in remote_nodes(incident) else events
-        yield from _group_reports(incident, node, states)
+        states = states_of_remote(data, node, events) if node in remote_nodes(data) else events
+        yield from _group_reports(data, node, states)
 
 
-def _group_reports(incident: Incident, node: str, states: list[TimedEvent]) -> Iterator[DepartureReports]:
+def _group_reports(data: ClusterData, node: str, states: list[TimedEvent]) -> Iterator[DepartureReports]:
     reports: list[TimedEvent] = []
     since_us, is_away = 0, True
     for event in states:
         time_us = event.time_us
         if event.value in LOST_STATES and "previous=unknown" in event.text:
             is_away = True  # it was fenced before it had joined
-        elif event.value in LOST_STATES and not _is_single_daemon_restart(incident, event, states):
-            if reports and _is_new_departure(incident, node, reports, event):
+        elif event.value in LOST_STATES and not _is_single_daemon_restart(data, event, states):
+            if reports and _is_new_departure(data, node, reports, event):
                 yield DepartureReports(node, reports, since_us, None)
                 reports, since_us = [], reports[-1].time_us + 1
             reports.append(event)
-        elif event.value in MEMBER_STATES and reports and _has_rejoined(incident, reports, event):
+        elif event.value in MEMBER_STATES and reports and _has_rejoined(data, reports, event):
             yield DepartureReports(node, reports, since_us, time_us)
             reports, since_us, is_away = [], time_us, False
         elif event.value in MEMBER_STATES and is_away and not reports:
@@ -81,19 +81,19 @@ def _group_reports(incident: Incident, node: str, states: list[TimedEvent]) -> I
         yield DepartureReports(node, reports, since_us, None)
 
 
-def _has_rejoined(incident: Incident, reports: list[TimedEvent], event: TimedEvent) -> bool:
+def _has_rejoined(data: ClusterData, reports: list[TimedEvent], event: TimedEvent) -> bool:
     """Say whether a node joined after its loss.  One that restarted before it was missed leaves and joins at once."""
     time_us = event.time_us
     has_peer_cache = event.program in _DAEMONS_WITH_PEER_CACHE  # it names a peer only when that has started
     min_delay_us = ROUNDING if has_peer_cache else ROUNDING + 1
     if time_us - reports[-1].time_us >= min_delay_us:
         return True
-    ids = {node_id for node_id, name in node_names(incident).items() if name == event.node}
+    ids = {node_id for node_id, name in node_names(data).items() if name == event.node}
     changes = [
         {state for node_id, state in member_changes_in(other) if node_id in ids}
-        for other in logged_by(incident, event.writer, time_us - CLOCK_SKEW, time_us, "membership")
+        for other in logged_by(data, event.writer, time_us - CLOCK_SKEW, time_us, "membership")
     ]
-    later = between(_node_state_events(incident), time_us, time_us + ROUNDING)
+    later = between(_node_state_events(data), time_us, time_us + ROUNDING)
     is_after_all_losses = not any(
         other.node == event.node
         and other.value in LOST_STATES
@@ -103,18 +103,18 @@ def _has_rejoined(incident: Incident, reports: list[TimedEvent], event: TimedEve
     return {"member", "lost"} in changes and is_after_all_losses
 
 
-@per_incident
-def _node_state_events(incident: Incident) -> list[Event]:
-    events = events_of(incident, "node-state")
+@per_cluster
+def _node_state_events(data: ClusterData) -> list[Event]:
+    events = events_of(data, "node-state")
     return sorted(dict.fromkeys([*distinct_events(events), *distinct_events(second_losses(events))]), key=time_or_end)
 
 
-def _is_single_daemon_restart(incident: Incident, report: TimedEvent, states: list[TimedEvent]) -> bool:
+def _is_single_daemon_restart(data: ClusterData, report: TimedEvent, states: list[TimedEvent]) -> bool:
     """Say whether only one daemon of a node restarted: its counterparts on other nodes then report the node lost."""
     if report.program not in _DAEMONS_WITH_PEER_CACHE:
         return False
     time_us = report.time_us
-    if between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + ROUNDING):
+    if between(events_of(data, "membership"), time_us - NEW_MEMBERSHIP, time_us + ROUNDING):
         return False
     near = between(states, time_us - NEW_MEMBERSHIP, time_us + LOSS_REPORTED)
     is_only_reporter = all(event.program == report.program for event in near if event.value in LOST_STATES)
@@ -122,7 +122,7 @@ def _is_single_daemon_restart(incident: Incident, report: TimedEvent, states: li
     return is_only_reporter and any((event.writer, event.program) == (report.writer, report.program) for event in later)
 
 
-def _is_new_departure(incident: Incident, node: str, reports: list[TimedEvent], event: TimedEvent) -> bool:
+def _is_new_departure(data: ClusterData, node: str, reports: list[TimedEvent], event: TimedEvent) -> bool:
     """Say whether `event` reports a later departure than `reports`.
 
     That is so if it is much later, if the node has restarted, or if the node kept running in another partition.
@@ -131,22 +131,22 @@ def _is_new_departure(incident: Incident, node: str, reports: list[TimedEvent], 
     if time_us - last_us <= NEW_MEMBERSHIP:
         return False
     until_us = time_us - NEW_MEMBERSHIP
-    starts = between(written_by(incident, node, ("stack-started",)), last_us, until_us)
+    starts = between(written_by(data, node, ("stack-started",)), last_us, until_us)
     has_restarted = bool(starts) and time_us - last_us > LOSS_REPORTED
     is_new_reporter = all(report.writer != event.writer for report in reports)
     has_kept_running = is_new_reporter and peer_losses(
-        incident, node, {other.writer for other in reports}, last_us, last_us
+        data, node, {other.writer for other in reports}, last_us, last_us
     )
     return has_restarted or bool(has_kept_running) or time_us - reports[0].time_us > SHUTDOWN_ESCALATION
 
 
-def peer_losses(incident: Incident, node: str, others: set[str | None], time_us: int, end_us: int) -> list[TimedEvent]:
+def peer_losses(data: ClusterData, node: str, others: set[str | None], time_us: int, end_us: int) -> list[TimedEvent]:
     """Return the lines in which a node reports the loss of one of `others` around a time, since it last saw them."""
     kinds = ("node-state", "membership", "node-left-unclean", "stack-started")
-    names = node_names(incident)
+    names = node_names(data)
     losses: list[TimedEvent] = []
     for event in timed_between(
-        written_by(incident, node, kinds), time_us - LOSS_REPORTED, max(end_us, time_us + ONE_MOMENT)
+        written_by(data, node, kinds), time_us - LOSS_REPORTED, max(end_us, time_us + ONE_MOMENT)
     ):
         changes = [(event.node, event.value)] if event.kind == "node-state" else []
         changes += [(names.get(node_id), state) for node_id, state in member_changes_in(event)]

@@ -6,7 +6,7 @@ the other nodes.  A node that crashed logs nothing more.
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     between,
@@ -65,63 +65,63 @@ class Departure(NamedTuple):
     since_us: int = 0  # when the node last joined; older lines belong to an earlier absence
 
 
-@per_incident
-def departures(incident: Incident) -> tuple[Departure, ...]:
+@per_cluster
+def departures(data: ClusterData) -> tuple[Departure, ...]:
     """Return the nodes that left the cluster, in order of time."""
-    classified = (_classify_departure(incident, *reports) for reports in departure_reports(incident))
+    classified = (_classify_departure(data, *reports) for reports in departure_reports(data))
     return tuple(sorted(classified, key=lambda departure: departure.time_us))
 
 
-def fencings_after(incident: Incident, departure: Departure) -> list[Fencing]:
+def fencings_after(data: ClusterData, departure: Departure) -> list[Fencing]:
     """Return the successful fencings of a node that was lost."""
     if departure.kind != "lost":
         return []
-    attempts = fencings_while_away(incident, departure.time_us, departure.back_us)
+    attempts = fencings_while_away(data, departure.time_us, departure.back_us)
     return [fencing for fencing in attempts if fencing.succeeded and fencing.node == departure.node]
 
 
-def leave_message(incident: Incident, departure: Departure) -> Event | None:
+def leave_message(data: ClusterData, departure: Departure) -> Event | None:
     """Return the line that shows that corosync left in good order on a node that Pacemaker then took for lost.
 
     Otherwise the next line would be "Failed to receive the leave message", in the versions that have it.
     """
-    version = tuple(map(int, _NUMBER.findall(incident.cluster.versions.get("corosync", "").rpartition(":")[2])))
+    version = tuple(map(int, _NUMBER.findall(data.cluster.versions.get("corosync", "").rpartition(":")[2])))
     kinds = {event.kind for event in departure.proof}
     if departure.kind != "lost" or version < _REPORTS_MISSING_LEAVE or not kinds <= {*_FENCING_DECISIONS}:
         return None
     time_us = departure.time_us
-    if not kinds or between(events_of(incident, "token-lost"), time_us - LONGEST_TOKEN, time_us):
+    if not kinds or between(events_of(data, "token-lost"), time_us - LONGEST_TOKEN, time_us):
         return None
-    near = between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
+    near = between(events_of(data, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
     last_lines = {event.file: event.line for event in near}
     leaves = (event for event in near if event.reason and " left: " in event.reason)
     return next((event for event in leaves if event.line < last_lines[event.file]), None)
 
 
-def quotes_node_loss(incident: Incident, finding: Finding) -> bool:
+def quotes_node_loss(data: ClusterData, finding: Finding) -> bool:
     """Say whether a finding quotes that a node was fenced, or left without a shutdown."""
     lines = (*finding.evidence, *(line for part in finding.parts for line in part.proof))
-    return not _lines_of_losses(incident).isdisjoint((line.file, line.line) for line in lines)
+    return not _lines_of_losses(data).isdisjoint((line.file, line.line) for line in lines)
 
 
-@per_incident
-def _lines_of_losses(incident: Incident) -> set[tuple[str, int]]:
+@per_cluster
+def _lines_of_losses(data: ClusterData) -> set[tuple[str, int]]:
     lost = [
         event
-        for departure in departures(incident)
+        for departure in departures(data)
         if departure.kind not in ("shutdown", "left")
         for event in departure.reports
     ]
-    fenced = [event for fencing in fencings(incident) if fencing.succeeded for event in fencing.results]
+    fenced = [event for fencing in fencings(data) if fencing.succeeded for event in fencing.results]
     return {(event.file, event.line) for event in (*lost, *fenced)}
 
 
 def _classify_departure(
-    incident: Incident, node: str, events: list[TimedEvent], since_us: int, back_us: int | None
+    data: ClusterData, node: str, events: list[TimedEvent], since_us: int, back_us: int | None
 ) -> Departure:
     reported_us = events[0].time_us
-    time_us = _down_unnoticed_us(incident, node, since_us, reported_us) or reported_us
-    if back_us and back_us >= without_pacemaker_since(incident, node):
+    time_us = _down_unnoticed_us(data, node, since_us, reported_us) or reported_us
+    if back_us and back_us >= without_pacemaker_since(data, node):
         back_us = None
     unclassified = Departure(
         node, time_us, kind="", reports=tuple(events), proof=(), back_us=back_us, since_us=since_us
@@ -130,129 +130,125 @@ def _classify_departure(
     def with_kind(kind: str, proof: list[TimedEvent]) -> Departure:
         return unclassified._replace(kind=kind, proof=tuple(proof))
 
-    shutdown = [] if has_lost_connection(events) else _shutdown_proof(incident, unclassified)
-    if shutdown and not _was_fenced_meanwhile(incident, unclassified, shutdown[0].time_us or time_us):
+    shutdown = [] if has_lost_connection(events) else _shutdown_proof(data, unclassified)
+    if shutdown and not _was_fenced_meanwhile(data, unclassified, shutdown[0].time_us or time_us):
         return with_kind("shutdown", shutdown)
-    if _is_clean_remote_stop(incident, events):
+    if _is_clean_remote_stop(data, events):
         return with_kind("shutdown", events[:1])
-    alive_proof = _still_running_proof(incident, unclassified) or _memberships_of_other_side(
-        incident, node, time_us, events
-    )
+    alive_proof = _still_running_proof(data, unclassified) or _memberships_of_other_side(data, node, time_us, events)
     if alive_proof and time_us == reported_us:
         return with_kind("cut off", alive_proof)
-    if fenced := _fenced_while_member_proof(incident, unclassified):
+    if fenced := _fenced_while_member_proof(data, unclassified):
         return with_kind("fenced", fenced)
-    proof = _unclean_loss_proof(incident, unclassified, reported_us)
-    if proof or not _corosync_reports_leave(incident, events):
+    proof = _unclean_loss_proof(data, unclassified, reported_us)
+    if proof or not _corosync_reports_leave(data, events):
         return with_kind("lost", proof)
     return with_kind("left", proof)
 
 
-def _down_unnoticed_us(incident: Incident, node: str, since_us: int, time_us: int) -> int | None:
+def _down_unnoticed_us(data: ClusterData, node: str, since_us: int, time_us: int) -> int | None:
     """Return the latest time at which a node can have gone down, if it restarted before the others noticed."""
     begin_us = max(since_us, time_us - LONGEST_TOKEN)
-    boot = next_boot(incident, node, begin_us)
+    boot = next_boot(data, node, begin_us)
     if boot and boot.last_us and boot.time_us <= time_us + ROUNDING:
         last_us, restart_us = boot.last_us, boot.time_us
     else:  # the node was a member, so any start of corosync is a restart
-        starts = logged_by(incident, node, begin_us + 1, time_us - 1, "stack-started") if since_us else []
+        starts = logged_by(data, node, begin_us + 1, time_us - 1, "stack-started") if since_us else []
         restart_us = next((event.time_us for event in starts if "Corosync Cluster " in event.text), 0)
-        node_events = timed_between(written_by(incident, node), since_us, restart_us - ROUNDING)
-        if not node_events or logged_by(incident, node, begin_us, time_us, "stack-stopping", "stack-stopped"):
+        node_events = timed_between(written_by(data, node), since_us, restart_us - ROUNDING)
+        if not node_events or logged_by(data, node, begin_us, time_us, "stack-stopping", "stack-stopped"):
             return None
         last_us = node_events[-1].time_us
-    if not logged_by(incident, node, restart_us - ROUNDING, time_us, "stack-started"):
+    if not logged_by(data, node, restart_us - ROUNDING, time_us, "stack-started"):
         return None
-    states = timed_between(
-        events_of(incident, "node-state"), max(last_us - ONE_MOMENT, since_us + ONE_MOMENT), time_us - 1
-    )
+    states = timed_between(events_of(data, "node-state"), max(last_us - ONE_MOMENT, since_us + ONE_MOMENT), time_us - 1)
     states = [event for event in states if event.value in LOST_STATES or event.time_us > last_us + ROUNDING]
     if time_us - last_us > LONGEST_TOKEN or any(event.node == node != event.writer for event in states):
         return None
-    signs = timed_between(events_of(incident, "fencing-device-result", "link-lost"), last_us, restart_us - 1)
+    signs = timed_between(events_of(data, "fencing-device-result", "link-lost"), last_us, restart_us - 1)
     return next((event.time_us for event in signs if event.node in (node, None)), restart_us - ROUNDING)
 
 
-def _corosync_reports_leave(incident: Incident, events: list[TimedEvent]) -> bool:
+def _corosync_reports_leave(data: ClusterData, events: list[TimedEvent]) -> bool:
     """Say whether corosync lists a member as "left" on a node that reported the departure."""
     time_us = events[0].time_us
-    near = between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
+    near = between(events_of(data, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
     writers = {event.writer for event in events}
     return any(event.writer in writers and " left: " in event.reason_text for event in near)
 
 
-def _shutdown_proof(incident: Incident, departure: Departure) -> list[TimedEvent]:
+def _shutdown_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]:
     """Return the lines that prove a shutdown of the node since it last started.
 
     A node that restarts at once can log its start, in whole seconds, before the others log that it left.
     """
     node, time_us = departure.node, departure.time_us
-    starts = logged_by(incident, node, time_us - SHUTDOWN_ESCALATION, time_us - ROUNDING, "stack-started")
+    starts = logged_by(data, node, time_us - SHUTDOWN_ESCALATION, time_us - ROUNDING, "stack-started")
     begin = max([time_us - SHUTDOWN_ESCALATION, departure.since_us - ROUNDING, *(start.time_us for start in starts)])
-    restarts = logged_by(incident, node, time_us - ROUNDING + 1, time_us + DEADTIME, "stack-started")
+    restarts = logged_by(data, node, time_us - ROUNDING + 1, time_us + DEADTIME, "stack-started")
     down_us = min([time_us + DEADTIME, *(max(start.time_us, time_us) for start in restarts)])
     down_us, end = (min(limit_us, departure.back_us or limit_us) for limit_us in (down_us, time_us + ONE_MOMENT))
-    if peer_losses(incident, node, {report.writer for report in departure.reports}, time_us, time_us):
+    if peer_losses(data, node, {report.writer for report in departure.reports}, time_us, time_us):
         down_us = end = time_us  # it kept running after its loss, so a later shutdown is unrelated
-    events = logged_by(incident, node, begin, down_us, "stack-stopping", "stack-stopped")
+    events = logged_by(data, node, begin, down_us, "stack-stopping", "stack-stopped")
     events += (
         event
-        for event in timed_between(events_of(incident, "member-stopping"), begin, end)
-        if node in (label_for_node_id(event.value_text), node_names(incident).get(event.value_text))
+        for event in timed_between(events_of(data, "member-stopping"), begin, end)
+        if node in (label_for_node_id(event.value_text), node_names(data).get(event.value_text))
     )
-    events += logged_about(incident, node, begin, end, "node-shutdown-requested", "node-shutdown-planned")
+    events += logged_about(data, node, begin, end, "node-shutdown-requested", "node-shutdown-planned")
     events += (
         event
-        for event in logged_about(incident, node, begin, end, "online-status", "attribute-changed")
+        for event in logged_about(data, node, begin, end, "online-status", "attribute-changed")
         if event.value == "shutting down" or (event.reason == "shutdown" and event.value not in (None, "0"))
     )
     return distinct_events(events)
 
 
-def _was_fenced_meanwhile(incident: Incident, departure: Departure, begin_us: int) -> bool:
+def _was_fenced_meanwhile(data: ClusterData, departure: Departure, begin_us: int) -> bool:
     """Say whether the cluster had a node fenced while it shut down, as after a failed stop, or just before."""
     since_us, until_us = max(begin_us - LOSS_REPORTED, departure.since_us), departure.time_us + LONGEST_TOKEN
     return bool(
-        logged_about(incident, departure.node, since_us, departure.time_us + NEW_MEMBERSHIP, *_FENCING_DECISIONS)
+        logged_about(data, departure.node, since_us, departure.time_us + NEW_MEMBERSHIP, *_FENCING_DECISIONS)
     ) and any(
         fencing.node == departure.node and fencing.succeeded and since_us <= fencing.end_us <= until_us
-        for fencing in fencings_while_away(incident, since_us, min(until_us, departure.back_us or END_OF_TIME))
+        for fencing in fencings_while_away(data, since_us, min(until_us, departure.back_us or END_OF_TIME))
     )
 
 
-def _is_clean_remote_stop(incident: Incident, events: list[TimedEvent]) -> bool:
+def _is_clean_remote_stop(data: ClusterData, events: list[TimedEvent]) -> bool:
     """Say whether this is a Pacemaker Remote node whose connection was stopped, and not lost."""
     is_remote = any("remote_node_down" in event.text or "nodeid=0 " in event.text for event in events)
-    if not (is_remote or events[0].node in remote_nodes(incident)) or has_lost_connection(events):
+    if not (is_remote or events[0].node in remote_nodes(data)) or has_lost_connection(events):
         return False
     time_us = events[0].time_us
     kinds = ("remote-node-lost", "fencing-result", *_FENCING_DECISIONS)
-    return not logged_about(incident, events[0].node, time_us - 2 * LOSS_REPORTED, time_us + LOSS_REPORTED, *kinds)
+    return not logged_about(data, events[0].node, time_us - 2 * LOSS_REPORTED, time_us + LOSS_REPORTED, *kinds)
 
 
-def _still_running_proof(incident: Incident, departure: Departure) -> list[TimedEvent]:
+def _still_running_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]:
     """Return the lines that prove that the node kept running: it lost its peers, too, or rejoined without a restart."""
     node, time_us = departure.node, departure.time_us
     end = (departure.back_us or time_us) + LOSS_REPORTED
-    starts = logged_by(incident, node, time_us + 1, end, "stack-started", "booted")
+    starts = logged_by(data, node, time_us + 1, end, "stack-started", "booted")
     end = min([end, *(start.time_us - 1 for start in starts)])
     lost = peer_losses(
-        incident, node, {report.writer for report in departure.reports}, time_us, min(end, departure.back_us or end)
+        data, node, {report.writer for report in departure.reports}, time_us, min(end, departure.back_us or end)
     )
-    resets = (attempt.end_us for attempt in _successful_fencings(incident, departure) if not attempt.by_hand)
+    resets = (attempt.end_us for attempt in _successful_fencings(data, departure) if not attempt.by_hand)
     end = min([end, *resets])  # after its boot it is its own DC, too, until it joins
     returned = [
         event
-        for event in timed_between(events_of(incident, "node-returned", "second-dc", "late-heartbeat"), time_us, end)
+        for event in timed_between(events_of(data, "node-returned", "second-dc", "late-heartbeat"), time_us, end)
         if event.node == node or (event.kind == "second-dc" and event.writer == node)
     ]
     return distinct_events([*lost, *returned])
 
 
-def _successful_fencings(incident: Incident, departure: Departure) -> list[Fencing]:
+def _successful_fencings(data: ClusterData, departure: Departure) -> list[Fencing]:
     """Return the successful fencings of a node since it had last joined, up to its return."""
     since_us = max(departure.since_us + ROUNDING, departure.time_us - LONGEST_TOKEN)
-    attempts = fencings_while_away(incident, since_us, departure.back_us)
+    attempts = fencings_while_away(data, since_us, departure.back_us)
     return [
         fencing
         for fencing in attempts
@@ -261,71 +257,69 @@ def _successful_fencings(incident: Incident, departure: Departure) -> list[Fenci
 
 
 def _memberships_of_other_side(
-    incident: Incident, node: str, time_us: int, reports: list[TimedEvent]
+    data: ClusterData, node: str, time_us: int, reports: list[TimedEvent]
 ) -> list[TimedEvent]:
     """Return the new memberships of other nodes that have the node, but none of the nodes that lost it."""
-    names, reporters = node_names(incident), {None, *(event.writer for event in reports)}
+    names, reporters = node_names(data), {None, *(event.writer for event in reports)}
     return [
         event
-        for event in timed_between(events_of(incident, "membership"), time_us - ROUNDING, time_us + NEW_MEMBERSHIP)
+        for event in timed_between(events_of(data, "membership"), time_us - ROUNDING, time_us + NEW_MEMBERSHIP)
         if node in (members := {names.get(node_id) for node_id in event.value_text.split()})
         and event.writer in members - {node}
         and members.isdisjoint(reporters)
     ]
 
 
-def _fenced_while_member_proof(incident: Incident, departure: Departure) -> list[TimedEvent]:
+def _fenced_while_member_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]:
     """Return the lines that prove that the node was still a member when its fencing was decided or done."""
     node, since_us = departure.node, max(departure.time_us - LOSS_REPORTED, departure.since_us)
-    if logged_about(incident, node, since_us, departure.time_us, "remote-node-lost"):
+    if logged_about(data, node, since_us, departure.time_us, "remote-node-lost"):
         return []
-    attempts = [
-        attempt for attempt in fencings_while_away(incident, since_us, departure.back_us) if attempt.node == node
-    ]
-    if not any(fencing.succeeded for fencing in attempts) and (attempts or events_of(incident, "fencing-result")):
+    attempts = [attempt for attempt in fencings_while_away(data, since_us, departure.back_us) if attempt.node == node]
+    if not any(fencing.succeeded for fencing in attempts) and (attempts or events_of(data, "fencing-result")):
         return []
     requests = (
         attempt.request
-        for attempt in _successful_fencings(incident, departure)
+        for attempt in _successful_fencings(data, departure)
         if attempt.end_us <= departure.time_us + FENCING_RESULT_SPREAD
     )
     pending = [attempt.line for attempt in requests if attempt and attempt.time_us < since_us]  # from before it joined
     missed_us = departure.reports[0].time_us - ONE_MOMENT
     earlier_results = [
         attempt.results[0]
-        for attempt in _successful_fencings(incident, departure)
+        for attempt in _successful_fencings(data, departure)
         if attempt.end_us < missed_us and not attempt.by_hand
     ]
     return (
-        distinct_events(logged_about(incident, node, since_us, departure.time_us - 1, *_FENCING_DECISIONS))
+        distinct_events(logged_about(data, node, since_us, departure.time_us - 1, *_FENCING_DECISIONS))
         or pending
         or earlier_results
     )
 
 
-def _unclean_loss_proof(incident: Incident, departure: Departure, time_us: int) -> list[TimedEvent]:
+def _unclean_loss_proof(data: ClusterData, departure: Departure, time_us: int) -> list[TimedEvent]:
     """Return the lines that prove that the node was lost without a shutdown.
 
     corosync names nodes by their id, and can lose several at once.
     """
     node, events = departure.node, departure.reports
     near = timed_between(
-        events_of(incident, "node-left-unclean", "token-lost", "remote-node-lost"),
+        events_of(data, "node-left-unclean", "token-lost", "remote-node-lost"),
         time_us - NEW_MEMBERSHIP,
         time_us + NEW_MEMBERSHIP,
     )
     ids = {match[1] for event in events if (match := _NODE_ID.search(event.text))}
-    ids |= {node_id for node_id, name in node_names(incident).items() if name == node} | {node.partition(" ")[2]} - {""}
+    ids |= {node_id for node_id, name in node_names(data).items() if name == node} | {node.partition(" ")[2]} - {""}
     reports = [event for event in near if not ids or not (failed := _failed_ids(event)) or ids & failed]
     links = [
         event
         for event in timed_between(
-            events_of(incident, "link-lost"), max(time_us - LONGEST_TOKEN, departure.since_us), time_us
+            events_of(data, "link-lost"), max(time_us - LONGEST_TOKEN, departure.since_us), time_us
         )
         if event.value in ids and event.writer != node
     ]
     last_links = {event.writer: event for event in links}.values()  # earlier ones came up again
-    fencing_decisions = logged_about(incident, node, time_us, time_us + LOSS_REPORTED, *_FENCING_DECISIONS)
+    fencing_decisions = logged_about(data, node, time_us, time_us + LOSS_REPORTED, *_FENCING_DECISIONS)
     return sorted(
         distinct_events([*reports, *last_links, *fencing_decisions]),
         key=lambda event: _WEAK_PROOF_KINDS.index(event.kind) if event.kind in _WEAK_PROOF_KINDS else -1,

@@ -7,7 +7,7 @@ Sources: user/v84/drbd_strings.c and user/v9/drbdsetup.c of drbd-utils; drbd/drb
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import FileFacts, Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, FileFacts, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import DrbdConnection, MachineFacts
 from ha_report.cluster.model.core import Source
@@ -70,10 +70,10 @@ def unhealthy_state(connection: DrbdConnection) -> str | None:
     )
 
 
-@per_incident
-def drbd_statuses(incident: Incident) -> dict[str, list[DrbdStatus]]:
+@per_cluster
+def drbd_statuses(data: ClusterData) -> dict[str, list[DrbdStatus]]:
     """Return the last status of each node for each resource that is up there."""
-    statuses = (status for file in incident.facts for status in _statuses_in(incident, file))
+    statuses = (status for file in data.facts for status in _statuses_in(data, file))
     by_device = {}
     for device, of_device in grouped(statuses, lambda status: status.own.device).items():
         last = _last_of_each_node(_with_inferred_nodes(of_device[-_MAX_STATUSES:]))
@@ -82,28 +82,28 @@ def drbd_statuses(incident: Incident) -> dict[str, list[DrbdStatus]]:
     return by_device
 
 
-def drbd_connections(incident: Incident) -> Iterator[tuple[str | None, DrbdConnection]]:
+def drbd_connections(data: ClusterData) -> Iterator[tuple[str | None, DrbdConnection]]:
     """Yield each connection of the last statuses with its node, which is None if the files do not name it."""
-    for statuses in drbd_statuses(incident).values():
+    for statuses in drbd_statuses(data).values():
         yield from ((status.node, row) for status in statuses for row in status.connections)
 
 
-def devices_in_sync(incident: Incident) -> list[str]:
+def devices_in_sync(data: ClusterData) -> list[str]:
     """Return the resources, if all of them replicate to every peer, and have no disk that is behind."""
-    rows = [row for _, row in drbd_connections(incident)]
+    rows = [row for _, row in drbd_connections(data)]
     for row in rows:
         if not is_connected(row) or unhealthy_state(row) or {row.disk, row.peer_disk} - {None} != {UP_TO_DATE}:
             return []
     return list(dict.fromkeys(row.device for row in rows))
 
 
-def _statuses_in(incident: Incident, file: FileFacts) -> Iterator[DrbdStatus]:
+def _statuses_in(data: ClusterData, file: FileFacts) -> Iterator[DrbdStatus]:
     if not isinstance(file.facts, MachineFacts):
         return
     for rows in grouped(file.facts.drbd_connections, lambda row: row.device).values():
         outputs = grouped(rows, lambda row: row.status_source or row.source).values()
         # Several outputs in one paste may be of several nodes.
-        node = file.node if len(outputs) == 1 or file.file in incident.gathered else None
+        node = file.node if len(outputs) == 1 or file.file in data.gathered else None
         for output in outputs:
             status = DrbdStatus(output[0].host or node, tuple(output), file.time_us)
             yield status._replace(node=None) if status.node in status.peers else status

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, configured_resources, machine_facts
 from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, events_of, logged_by, timed_between
 from ha_report.cluster.model.core import Event, OcfRc
@@ -18,7 +18,7 @@ _CLUSTER_UNITS = lazy_compile(
 )
 
 
-def is_about_other_unit(incident: Incident, program: str | None, text: str) -> bool:
+def is_about_other_unit(data: ClusterData, program: str | None, text: str) -> bool:
     """Say whether a line from systemd names only units that the cluster does not use.
 
     The cluster uses its own services, and those of its resources; a resource of an unknown kind may be named after its unit.
@@ -26,27 +26,27 @@ def is_about_other_unit(incident: Incident, program: str | None, text: str) -> b
     units = set(_UNIT.findall(text[:MAX_TEXT_LENGTH])) if program in (None, "systemd", "systemctl") else set()
     if not units or _CLUSTER_UNITS.search(text):
         return False
-    return units.isdisjoint(_units_of_resources(incident))
+    return units.isdisjoint(_units_of_resources(data))
 
 
-@per_incident
-def _units_of_resources(incident: Incident) -> set[str]:
-    agents = [resource.agent for resource in configured_resources(incident)]
-    agents += [resource.agent for snapshot in incident.snapshots for resource in snapshot.resources]
+@per_cluster
+def _units_of_resources(data: ClusterData) -> set[str]:
+    agents = [resource.agent for resource in configured_resources(data)]
+    agents += [resource.agent for snapshot in data.snapshots for resource in snapshot.resources]
     names = (
         agent.partition(":")[2] for agent in agents if agent and agent.startswith(("systemd:", "service:", "lsb:"))
     )
-    without_agent = {failure.resource for failure in incident.failed_operations if failure.agent is None}
+    without_agent = {failure.resource for failure in data.failed_operations if failure.agent is None}
     words = {word for name in without_agent for word in (name, *re.split(r"[-_:]", name))}
     return {re.sub(r"@.*|\.(?:service|socket|mount|target)$", "", name) for name in names} | words
 
 
-def unit_exits_found_by_monitors(incident: Incident, results: Iterable[Event]) -> Iterator[tuple[Event, Event, int]]:
+def unit_exits_found_by_monitors(data: ClusterData, results: Iterable[Event]) -> Iterator[tuple[Event, Event, int]]:
     """Yield each monitor that found a unit stopped, systemd's line about its end, and the time that it went down.
 
     A unit can end just before its start is reported as a success; it then counts as down from that result on.
     """
-    ends = events_of(incident, "unit-failed", "unit-stopped")
+    ends = events_of(data, "unit-failed", "unit-stopped")
     last_results: dict[tuple[str | None, str | None], Event] = {}
     if not ends:
         return
@@ -57,7 +57,7 @@ def unit_exits_found_by_monitors(incident: Incident, results: Iterable[Event]) -
             continue
         is_found_stopped = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms != 0
         if is_found_stopped and previous and previous.rc == OcfRc.OK and previous.operation in ("start", "monitor"):
-            unit, good_us = unit_name(agent_of(incident, result.base_resource)), previous.time_us or 0
+            unit, good_us = unit_name(agent_of(data, result.base_resource)), previous.time_us or 0
             since_us = good_us
             if previous.operation == "start":
                 since_us -= UNIT_REPORTED
@@ -71,18 +71,18 @@ def unit_exits_found_by_monitors(incident: Incident, results: Iterable[Event]) -
                 yield result, end, max(end.time_us, good_us + 1)
 
 
-def kill_of_unit(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> TimedEvent | None:
+def kill_of_unit(data: ClusterData, resource: str, node: str, begin_us: int, end_us: int) -> TimedEvent | None:
     """Return systemd's line that a resource's unit was killed in a period; any unit counts if the agent is unknown."""
-    agent = agent_of(incident, resource)
-    ends = logged_by(incident, node, begin_us, end_us, "unit-failed")
+    agent = agent_of(data, resource)
+    ends = logged_by(data, node, begin_us, end_us, "unit-failed")
     kills = (end for end in ends if end.reason_text.startswith("killed"))
     return next((end for end in kills if agent is None or unit_name(f"systemd:{end.value}") == unit_name(agent)), None)
 
 
-def failed_unit_events(incident: Incident) -> Iterator[Event]:
+def failed_unit_events(data: ClusterData) -> Iterator[Event]:
     """Yield an event for each unit whose status shows that it failed, worded as systemd would have logged it."""
     empty_event = Event._make([None] * len(Event._fields))
-    for node, facts in machine_facts(incident):
+    for node, facts in machine_facts(data):
         for unit, code, status, (file, line) in facts.ended_units:
             text = f"{unit}: Main process exited, code={code}, status={status}"
             yield empty_event._replace(

@@ -6,7 +6,7 @@ A fence agent writes to stderr, which the fencer logs under the agent's or the d
 
 from collections.abc import Mapping
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import (
     FALSE,
     configured_resources,
@@ -50,9 +50,9 @@ BMC_AGENTS = (
 )  # fmt: skip
 
 
-def fence_devices(incident: Incident) -> list[str]:
+def fence_devices(data: ClusterData) -> list[str]:
     """Return the fence devices that the configuration or the status lists."""
-    rows: list[ConfiguredResource | ResourceState] = [*configured_resources(incident), *incident.resources]
+    rows: list[ConfiguredResource | ResourceState] = [*configured_resources(data), *data.resources]
     return list(dict.fromkeys(row.id for row in rows if _is_device(row)))
 
 
@@ -60,30 +60,30 @@ def _is_device(resource: ConfiguredResource | ResourceState) -> bool:
     return resource.agent is not None and resource.agent.startswith("stonith:")
 
 
-def fencing_is_off(incident: Incident) -> bool:
+def fencing_is_off(data: ClusterData) -> bool:
     """Say whether the configuration turns fencing off."""
-    value = fencing_option(incident, "enabled")[1]
+    value = fencing_option(data, "enabled")[1]
     return value is not None and value.lower() in FALSE
 
 
-def fences_by_watchdog(incident: Incident) -> bool:
+def fences_by_watchdog(data: ClusterData) -> bool:
     """Say whether nodes reset themselves by SBD: then no fence device is needed."""
-    timeout = fencing_option(incident, "watchdog-timeout")[1]
+    timeout = fencing_option(data, "watchdog-timeout")[1]
     if timeout is None:
         return False
-    return properties_of(incident).get("have-watchdog", "").lower() == "true" and timeout.strip("0smh") != ""
+    return properties_of(data).get("have-watchdog", "").lower() == "true" and timeout.strip("0smh") != ""
 
 
-def device_for(incident: Incident, node: str) -> str | None:
+def device_for(data: ClusterData, node: str) -> str | None:
     """Return the fence device that can fence a node by its configuration; None where several or none may."""
-    devices = fence_devices(incident)
-    naming_node = [device for device in devices if node in _targets(incident, device)]
-    candidates = naming_node or [device for device in devices if not _targets(incident, device)]
+    devices = fence_devices(data)
+    naming_node = [device for device in devices if node in _targets(data, device)]
+    candidates = naming_node or [device for device in devices if not _targets(data, device)]
     return candidates[0] if len(candidates) == 1 else None
 
 
-def _targets(incident: Incident, device: str) -> set[str]:
-    parameters = parameters_of(incident, device) or {}
+def _targets(data: ClusterData, device: str) -> set[str]:
+    parameters = parameters_of(data, device) or {}
     plugin_hosts = _HOST.findall(f"{parameters.get('hostlist', '')} {parameters.get('hostname', '')}".replace(":", " "))
     return {*listed_hosts(parameters), *plugin_hosts}
 
@@ -98,31 +98,31 @@ def listed_hosts(parameters: Mapping[str, str]) -> list[str]:
     return [*_HOST.findall(parameters.get("pcmk_host_list", "")), *host_map(parameters)]
 
 
-def resources_awaiting_fencing(incident: Incident, node: str) -> list[str]:
+def resources_awaiting_fencing(data: ClusterData, node: str) -> list[str]:
     """Return the resources that a status shows on a node; they wait until it is fenced.  Fence devices need not be recovered."""
-    running = (instance for instance in incident.resources if instance.node == node and instance.runs)
+    running = (instance for instance in data.resources if instance.node == node and instance.runs)
     return list(dict.fromkeys(base_name(instance.id) for instance in running if not _is_device(instance)))
 
 
-def failed_devices(incident: Incident) -> list[str]:
+def failed_devices(data: ClusterData) -> list[str]:
     """Return the fence devices that a status shows as failed."""
-    return list(dict.fromkeys(base_name(row.id) for row in incident.resources if row.failed and _is_device(row)))
+    return list(dict.fromkeys(base_name(row.id) for row in data.resources if row.failed and _is_device(row)))
 
 
-def device_has_worked(incident: Incident, device: str) -> bool:
+def device_has_worked(data: ClusterData, device: str) -> bool:
     """Say whether any start or monitor of a device succeeded."""
-    checks = [event for event in results_of(incident, device) if event.operation in ("start", "monitor")]
+    checks = [event for event in results_of(data, device) if event.operation in ("start", "monitor")]
     return any(
         event.rc == OcfRc.OK for event in checks if not (event.operation == "monitor" and event.interval_ms == 0)
     )
 
 
-@per_incident
-def fence_agent_messages(incident: Incident) -> list[Event]:
+@per_cluster
+def fence_agent_messages(data: ClusterData) -> list[Event]:
     """Return what fence agents report, in order of time; each text once for each second."""
     distinct: dict[tuple[str, str | None, int | None], Event] = {}
     for event in sorted(
-        events_of(incident, *_AGENT_MESSAGE_KINDS), key=lambda event: (file_rank(event.file), event.file, event.line)
+        events_of(data, *_AGENT_MESSAGE_KINDS), key=lambda event: (file_rank(event.file), event.file, event.line)
     ):
         text = fence_agent_text(event)
         if (event.kind != "agent-error" or is_from_fence_agent(event)) and text and not _NOISE.search(text):
@@ -131,17 +131,17 @@ def fence_agent_messages(incident: Incident) -> list[Event]:
     return sorted(distinct.values(), key=lambda event: (time_or_end(event), event.file, event.line))
 
 
-def fence_agent_messages_before(incident: Incident, result: Event) -> list[Event]:
+def fence_agent_messages_before(data: ClusterData, result: Event) -> list[Event]:
     """Return what fence agents reported during the run that a result ended, and their lines without a time."""
-    lines, end_us = fence_agent_messages(incident), result.time_us
+    lines, end_us = fence_agent_messages(data), result.time_us
     if end_us is None:
         return lines
     return [*between(lines, end_us - AGENT_BEFORE_RESULT, end_us), *between(lines, END_OF_TIME, END_OF_TIME)]
 
 
-def results_after(incident: Incident, message: Event) -> list[Event]:
+def results_after(data: ClusterData, message: Event) -> list[Event]:
     """Return the results that may belong to the run in which a fence agent logged `message`, or to its retry."""
-    results = events_of(incident, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
+    results = events_of(data, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
     if message.time_us is None:
         return []
     return between(results, message.time_us, message.time_us + FENCE_DEVICE_TO_RESULT)
@@ -164,11 +164,11 @@ def agent_or_device_of(event: Event) -> str | None:
     return event.program if event.kind == "agent-error" else event.value
 
 
-def fence_agent_messages_of(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+def fence_agent_messages_of(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
     """Return what the agent of a fence device reports on a failed operation: the lines nearest to it in time."""
-    related = [event for event in fence_agent_messages(incident) if _may_belong_to(event, failure)]
+    related = [event for event in fence_agent_messages(data) if _may_belong_to(event, failure)]
     if (failure.agent_type or failure.resource).endswith(_SBD):
-        events = events_of(incident, "unexplained", "daemon-warning")
+        events = events_of(data, "unexplained", "daemon-warning")
         related += [event for event in events if event.program == _SBD and event.writer in (failure.node, None)]
     if failure.time_us is None:
         return tuple(related)

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     TimeIndex,
@@ -97,26 +97,26 @@ def fencing_succeeded(event: Event) -> bool:
     return event.status is not None and event.status.lower() in _SUCCESS_WORDS
 
 
-@per_incident
-def fencings(incident: Incident) -> tuple[Fencing, ...]:
+@per_cluster
+def fencings(data: ClusterData) -> tuple[Fencing, ...]:
     """Return the attempts to fence nodes, in order of time."""
     # For each node, use the first of these sources that mentions it; they are in order of reliability.
     sources = (
-        _events_by_target(_result_events(incident)),
-        _results_from_devices(incident),
-        _events_by_target(event for event in events_of(incident, "fencing-abandoned") if not is_unfencing(event)),
-        {node: events[:1] for node, events in _events_by_target(events_of(incident, "fencing-impossible")).items()},
+        _events_by_target(_result_events(data)),
+        _results_from_devices(data),
+        _events_by_target(event for event in events_of(data, "fencing-abandoned") if not is_unfencing(event)),
+        {node: events[:1] for node, events in _events_by_target(events_of(data, "fencing-impossible")).items()},
         _events_by_target(
-            event for snapshot in incident.snapshots for event in snapshot.fencings if not is_unfencing(event)
+            event for snapshot in data.snapshots for event in snapshot.fencings if not is_unfencing(event)
         ),
     )
     by_node: dict[str, list[TimedEvent]] = {}
     for source in sources:
         by_node |= {node: events for node, events in source.items() if node not in by_node}
     attempts = [
-        _build_fencing(incident, node, run)
+        _build_fencing(data, node, run)
         for node, events in by_node.items()
-        for run in in_runs(events, partial(_continues_fencing, incident, node))
+        for run in in_runs(events, partial(_continues_fencing, data, node))
     ]
     return tuple(sorted(attempts, key=lambda fencing: fencing.begin_us))
 
@@ -126,12 +126,12 @@ def is_unfencing(event: Event) -> bool:
     return event.operation == _UNFENCING
 
 
-@per_incident
-def _result_events(incident: Incident) -> list[Event]:
+@per_cluster
+def _result_events(data: ClusterData) -> list[Event]:
     """Return the results of fencing, not unfencing.  A result without an action takes it from a neighbouring line."""
     results = [
         event._replace(status="OK", value=_MANUAL_CONFIRMER) if event.kind == "fencing-by-hand" else event
-        for event in events_of(incident, "fencing-result", "fencing-by-hand")
+        for event in events_of(data, "fencing-result", "fencing-by-hand")
     ]
 
     def is_unfencing_result(result: Event) -> bool:
@@ -145,25 +145,25 @@ def _result_events(incident: Incident) -> list[Event]:
     return results
 
 
-@per_incident
-def fence_requests(incident: Incident) -> dict[str, list[FenceRequest]]:
+@per_cluster
+def fence_requests(data: ClusterData) -> dict[str, list[FenceRequest]]:
     """Return the requests to fence each node, in order of time."""
-    return {node: list(_group_requests(incident, node, lines)) for node, lines in _request_lines(incident).items()}
+    return {node: list(_group_requests(data, node, lines)) for node, lines in _request_lines(data).items()}
 
 
-@per_incident
-def _request_lines(incident: Incident) -> dict[str, list[TimedEvent]]:
-    return _events_by_target(event for event in events_of(incident, "fencing-requested") if not is_unfencing(event))
+@per_cluster
+def _request_lines(data: ClusterData) -> dict[str, list[TimedEvent]]:
+    return _events_by_target(event for event in events_of(data, "fencing-requested") if not is_unfencing(event))
 
 
-@per_incident
-def _request_times(incident: Incident, node: str) -> list[int]:
-    return [event.time_us for event in _request_lines(incident).get(node, ())]
+@per_cluster
+def _request_times(data: ClusterData, node: str) -> list[int]:
+    return [event.time_us for event in _request_lines(data).get(node, ())]
 
 
-def _group_requests(incident: Incident, node: str, lines: list[TimedEvent]) -> Iterator[FenceRequest]:
-    results = (event for event in _result_events(incident) if event.node == node and has_time(event))
-    ends = sorted([*(event.time_us for event in results if fencing_succeeded(event)), *join_times(incident, node)])
+def _group_requests(data: ClusterData, node: str, lines: list[TimedEvent]) -> Iterator[FenceRequest]:
+    results = (event for event in _result_events(data) if event.node == node and has_time(event))
+    ends = sorted([*(event.time_us for event in results if fencing_succeeded(event)), *join_times(data, node)])
 
     def is_repeat(run: list[TimedEvent], line: TimedEvent) -> bool:
         last_us, time_us = run[-1].time_us, line.time_us
@@ -172,7 +172,7 @@ def _group_requests(incident: Incident, node: str, lines: list[TimedEvent]) -> I
 
     for run in in_runs(lines, is_repeat):
         time_us = run[0].time_us
-        decisions = logged_about(incident, node, time_us - FENCING_PENDING, time_us + ROUNDING, "fencing-scheduled")
+        decisions = logged_about(data, node, time_us - FENCING_PENDING, time_us + ROUNDING, "fencing-scheduled")
         open_decisions = [
             logged for logged in decisions if not any_between(ends, logged.time_us + ROUNDING, time_us - 1)
         ]
@@ -185,20 +185,20 @@ def _group_requests(incident: Incident, node: str, lines: list[TimedEvent]) -> I
         yield FenceRequest(node, time_us, last_us=run[-1].time_us, line=run[0], decision=decision, client=client)
 
 
-def fencings_while_away(incident: Incident, left_us: int, back_us: int | None) -> list[Fencing]:
+def fencings_while_away(data: ClusterData, left_us: int, back_us: int | None) -> list[Fencing]:
     """Return the attempts to fence any node during an absence; later ones belong to another incident."""
     until_us = END_OF_TIME if back_us is None else back_us + FENCING_PENDING
-    return _fencing_index(incident).overlapping(left_us, until_us)
+    return _fencing_index(data).overlapping(left_us, until_us)
 
 
-@per_incident
-def _fencing_index(incident: Incident) -> TimeIndex[Fencing]:
-    return TimeIndex(fencings(incident), lambda fencing: (fencing.begin_us, fencing.end_us))
+@per_cluster
+def _fencing_index(data: ClusterData) -> TimeIndex[Fencing]:
+    return TimeIndex(fencings(data), lambda fencing: (fencing.begin_us, fencing.end_us))
 
 
-def _results_from_devices(incident: Incident) -> dict[str, list[TimedEvent]]:
+def _results_from_devices(data: ClusterData) -> dict[str, list[TimedEvent]]:
     """Treat a device's last answer for each node as a result, if it reports a successful reboot or power-off."""
-    last = {event.node: event for event in events_of(incident, "fencing-device-result") if has_time(event)}
+    last = {event.node: event for event in events_of(data, "fencing-device-result") if has_time(event)}
     return {
         node: [event._replace(status="OK", value=None)]
         for node, event in last.items()
@@ -214,17 +214,17 @@ def _events_by_target(events: Iterable[Event]) -> dict[str, list[TimedEvent]]:
     return by_target
 
 
-def _continues_fencing(incident: Incident, node: str, run: list[TimedEvent], event: TimedEvent) -> bool:
+def _continues_fencing(data: ClusterData, node: str, run: list[TimedEvent], event: TimedEvent) -> bool:
     """Say whether a result continues the earlier attempts: the node has not rejoined, and this is not a new fencing."""
     last_us, time_us = run[-1].time_us, event.time_us
     if time_us - last_us <= ROUNDING:
         return True
     if time_us - last_us > MAX_FENCING_RETRY_GAP:
         return False
-    has_rejoined = any_between(join_times(incident, node), last_us + ROUNDING, time_us - ROUNDING)
+    has_rejoined = any_between(join_times(data, node), last_us + ROUNDING, time_us - ROUNDING)
     if not _ends_in_success(run):
         return not has_rejoined
-    requests = _request_times(incident, node)
+    requests = _request_times(data, node)
     is_new_fencing = any_between(requests, last_us + 1, time_us) if requests else not fencing_succeeded(event)
     return not (is_new_fencing or has_rejoined) or time_us - last_us <= ONE_MOMENT
 
@@ -235,33 +235,33 @@ def _ends_in_success(run: list[TimedEvent]) -> bool:
     return any(map(fencing_succeeded, between(run, end_us - ONE_MOMENT, end_us)))
 
 
-def _build_fencing(incident: Incident, node: str, run: list[TimedEvent]) -> Fencing:
+def _build_fencing(data: ClusterData, node: str, run: list[TimedEvent]) -> Fencing:
     successes = [event for event in run if fencing_succeeded(event)]
     if successes:  # a failure after them only reports a request that the success had made needless
         run = between(run, 0, successes[-1].time_us)
     begin, end = run[0].time_us, run[-1].time_us
-    request = _request_of(incident, node, begin)
+    request = _request_of(data, node, begin)
     since_us = begin - FENCE_DEVICE_TO_RESULT
     if request:
         since_us = max(since_us, request.time_us - ROUNDING)
-    near = timed_between(events_of(incident, "fencing-device-result"), since_us, end + FENCING_RESULT_SPREAD)
+    near = timed_between(events_of(data, "fencing-device-result"), since_us, end + FENCING_RESULT_SPREAD)
     devices = [event for event in distinct_events(near) if event.node == node]
     device_failures = [event for event in devices if not device_worked(event)]
-    agent_messages = fence_agent_messages(incident)
+    agent_messages = fence_agent_messages(data)
     agent_lines = [
         *between(agent_messages, begin - FENCE_DEVICE_TO_RESULT, end + ROUNDING),
         *between(agent_messages, END_OF_TIME, END_OF_TIME),
     ]
     failed = [event for event in run if not fencing_succeeded(event)]
-    impossible = logged_about(incident, node, begin - FENCING_RESULT_SPREAD, end, "fencing-impossible")
-    abandoned = logged_about(incident, node, since_us, end, "fencing-abandoned")
+    impossible = logged_about(data, node, begin - FENCING_RESULT_SPREAD, end, "fencing-impossible")
+    abandoned = logged_about(data, node, since_us, end, "fencing-abandoned")
     clients = [
         client_match
         for event in run
         if (client_match := _CLIENT.search(event.text)) and client_match["program"] not in _FENCERS
     ]
     is_external_client = bool(clients) and not any(match["program"] in _CLUSTER_CLIENTS for match in clients)
-    done_us = _reset_us(incident, node, devices, since_us, end) or end if successes else end
+    done_us = _reset_us(data, node, devices, since_us, end) or end if successes else end
     by_hand = any(_MANUAL_CONFIRMER in f"{event.value} {event.reason}" for event in successes)
     return Fencing(
         node=node,
@@ -279,28 +279,28 @@ def _build_fencing(incident: Incident, node: str, run: list[TimedEvent]) -> Fenc
         timed_out=any(_matches(event, _TIMED_OUT) for event in (*failed, *device_failures, *abandoned)),
         by_hand=by_hand,
         request=request,
-        rejoined_us=None if successes else _rejoined_us(incident, node, end),
+        rejoined_us=None if successes else _rejoined_us(data, node, end),
     )
 
 
-def _reset_us(incident: Incident, node: str, devices: list[TimedEvent], since_us: int, result_us: int) -> int | None:
+def _reset_us(data: ClusterData, node: str, devices: list[TimedEvent], since_us: int, result_us: int) -> int | None:
     """Return when a device reset a node, if the result came only after its boot, or waited for a new membership."""
     resets = [answer.time_us for answer in devices if device_worked(answer) and answer.time_us < result_us]
-    boot = next_boot(incident, node, max(result_us - FENCE_DEVICE_TO_RESULT, since_us))
+    boot = next_boot(data, node, max(result_us - FENCE_DEVICE_TO_RESULT, since_us))
     if boot and boot.time_us < result_us and resets and resets[0] < boot.time_us:
         return resets[0]
-    is_late = resets and result_us - resets[-1] > ROUNDING and follows_new_membership(incident, result_us)
+    is_late = resets and result_us - resets[-1] > ROUNDING and follows_new_membership(data, result_us)
     return resets[-1] if is_late else None
 
 
-def follows_new_membership(incident: Incident, time_us: int) -> bool:
+def follows_new_membership(data: ClusterData, time_us: int) -> bool:
     """Say whether a line came with a new membership.  corosync delivers no message while it forms one."""
-    return bool(between(events_of(incident, "membership"), time_us - CLOCK_SKEW, time_us))
+    return bool(between(events_of(data, "membership"), time_us - CLOCK_SKEW, time_us))
 
 
-def _request_of(incident: Incident, node: str, result_us: int) -> FenceRequest | None:
+def _request_of(data: ClusterData, node: str, result_us: int) -> FenceRequest | None:
     """Return the last request before a result; None if its last repeat is older than MAX_FENCING_RETRY_GAP."""
-    requests = fence_requests(incident).get(node, [])
+    requests = fence_requests(data).get(node, [])
     until_us = result_us if result_us % ROUNDING else result_us + ROUNDING  # a time in whole seconds is rounded down
     index = bisect_right(requests, until_us, key=lambda request: request.time_us)
     if index and result_us - requests[index - 1].last_us <= MAX_FENCING_RETRY_GAP:
@@ -308,18 +308,18 @@ def _request_of(incident: Incident, node: str, result_us: int) -> FenceRequest |
     return None
 
 
-def _rejoined_us(incident: Incident, node: str, result_us: int) -> int | None:
+def _rejoined_us(data: ClusterData, node: str, result_us: int) -> int | None:
     """Return when a node joined after the last request to fence it, which may have failed only afterwards."""
-    request_times = _request_times(incident, node)
+    request_times = _request_times(data, node)
     index = bisect_right(request_times, result_us - ROUNDING)
     is_recent = index and result_us - request_times[index - 1] <= FENCE_DEVICE_TO_RESULT
     away_us = request_times[index - 1] + ROUNDING if is_recent else result_us
-    back_us = _next_join_us(incident, node, away_us)
+    back_us = _next_join_us(data, node, away_us)
     return back_us and max(back_us, result_us)
 
 
-def _next_join_us(incident: Incident, node: str, time_us: int) -> int | None:
-    times = join_times(incident, node)
+def _next_join_us(data: ClusterData, node: str, time_us: int) -> int | None:
+    times = join_times(data, node)
     index = bisect_right(times, time_us)
     return times[index] if index < len(times) else None
 

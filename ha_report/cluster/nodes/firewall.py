@@ -7,7 +7,7 @@ Source: nft(8), "Verdict statement".
 from collections import defaultdict
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.model.firewall import Direction, FirewallRule, PacketCondition, PacketFilter
 from ha_report.cluster.model.probe_state import ProbeState
@@ -49,12 +49,12 @@ class FirewallAnswer(NamedTuple):
     is_firewalld: bool = False
 
 
-def probe_firewall(incident: Incident, node: str | None, packet: Packet, *, was_sent: bool = True) -> FirewallAnswer:
+def probe_firewall(data: ClusterData, node: str | None, packet: Packet, *, was_sent: bool = True) -> FirewallAnswer:
     """Say what the firewall of a node does to a packet.
 
     If such a packet `was_sent`, a rule whose counter is zero cannot be shown to have stopped it.
     """
-    filters = _filters_of(incident, node)
+    filters = _filters_of(data, node)
     is_firewalld = any(packet_filter.is_firewalld for packet_filter in filters)
     if not filters or len(filters) > MAX_FILTERS:
         return FirewallAnswer(ProbeState.UNKNOWN)
@@ -76,30 +76,30 @@ def probe_firewall(incident: Incident, node: str | None, packet: Packet, *, was_
     return FirewallAnswer(state, accepted_by=accepted_by, is_firewalld=is_firewalld)
 
 
-def rule_against_connection(incident: Incident, node: str, host: str | None, port: int | None) -> FirewallRule | None:
+def rule_against_connection(data: ClusterData, node: str, host: str | None, port: int | None) -> FirewallRule | None:
     """Return the rule of a node's firewall that stops its TCP connection to a host, which may be the node itself."""
     packet = Packet("out", "tcp", port, receiver=host)
-    rule = probe_firewall(incident, node, packet).blocked_by
+    rule = probe_firewall(data, node, packet).blocked_by
     if rule is None and (ip := ip_of(host)) and ip.is_loopback:
-        return probe_firewall(incident, node, packet._replace(direction="in", sender=host)).blocked_by
+        return probe_firewall(data, node, packet._replace(direction="in", sender=host)).blocked_by
     return rule
 
 
-def blocked_only_on(incident: Incident, spare: str, active: str, packet: Packet) -> list[FirewallRule]:
+def blocked_only_on(data: ClusterData, spare: str, active: str, packet: Packet) -> list[FirewallRule]:
     """Return the rule that would stop a client on the spare alone, and then any that accepts it on the active node."""
     for sender in (None, _ANY_CLIENT):
         on_spare, on_active = (
-            probe_firewall(incident, node, packet._replace(sender=sender), was_sent=False) for node in (spare, active)
+            probe_firewall(data, node, packet._replace(sender=sender), was_sent=False) for node in (spare, active)
         )
         if on_spare.blocked_by and on_active.state is not ProbeState.BROKEN:
             return [rule for rule in (on_spare.blocked_by, on_active.accepted_by) if rule]
     return []
 
 
-def packets_for_address(incident: Incident, address: str) -> list[Packet]:
+def packets_for_address(data: ClusterData, address: str) -> list[Packet]:
     """Return an incoming packet for each rule of any node that names an address as its receiver."""
     packets = []
-    for rule in _rules_by_receiver(incident).get(address, ()):
+    for rule in _rules_by_receiver(data).get(address, ()):
         protocol, ports = rule.condition("protocol"), rule.condition("port")
         protocol_name = protocol.values[0] if protocol else "tcp"
         packet = Packet("in", protocol_name, _UNNAMED_PORT, receiver=address)
@@ -109,10 +109,10 @@ def packets_for_address(incident: Incident, address: str) -> list[Packet]:
     return list(dict.fromkeys(packets))[:_MAX_PACKETS]
 
 
-@per_incident
-def _rules_by_receiver(incident: Incident) -> dict[str, list[FirewallRule]]:
+@per_cluster
+def _rules_by_receiver(data: ClusterData) -> dict[str, list[FirewallRule]]:
     by_receiver = defaultdict(list)
-    filters = (row for _, facts in machine_facts(incident) for row in facts.packet_filters[:MAX_FILTERS])
+    filters = (row for _, facts in machine_facts(data) for row in facts.packet_filters[:MAX_FILTERS])
     for rule in (rule for row in filters for chain in row.chains.values() for rule in chain):
         if receivers := rule.condition("receiver"):
             for value in receivers.values:
@@ -120,10 +120,10 @@ def _rules_by_receiver(incident: Incident) -> dict[str, list[FirewallRule]]:
     return by_receiver
 
 
-@per_incident
-def _filters_of(incident: Incident, node: str | None) -> list[PacketFilter]:
+@per_cluster
+def _filters_of(data: ClusterData, node: str | None) -> list[PacketFilter]:
     """Return a node's filters. firewalld's zones count only if the rules that it made of them are incomplete."""
-    filters = [row for owner, facts in machine_facts(incident) if owner == node for row in facts.packet_filters]
+    filters = [row for owner, facts in machine_facts(data) if owner == node for row in facts.packet_filters]
     in_kernel = [row for row in filters if not row.is_from_zones]
     if any(row.is_firewalld and _is_whole(row) for row in in_kernel[:MAX_FILTERS]):
         return in_kernel

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.canonical_names import aliases_among
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import StackFacts
@@ -33,41 +33,39 @@ def split_off_leftovers(nodes: Sequence[NodeState]) -> tuple[list[NodeState], li
     return [node for node in nodes if node not in leftovers], leftovers
 
 
-def nodes_unknown_to_corosync(incident: Incident) -> dict[str, Source]:
+def nodes_unknown_to_corosync(data: ClusterData) -> dict[str, Source]:
     """Return the nodes that the last status lists as offline and corosync.conf does not have, each with that status.
 
     Debian's sample configuration leaves such a node, node1.  corosync.conf may have only the ids and addresses of nodes.
     """
-    members = corosync_node_list(incident)
-    last = next(
-        (snapshot for snapshot in reversed(incident.snapshots) if snapshot.shows_state and snapshot.nodes), None
-    )
+    members = corosync_node_list(data)
+    last = next((snapshot for snapshot in reversed(data.snapshots) if snapshot.shows_state and snapshot.nodes), None)
     if not members or last is None:
         return {}
     nodes = [node for node in last.nodes if {"remote", "guest"}.isdisjoint(node.roles)]
-    ids = {name: number for snapshot in incident.snapshots for name, number in snapshot.node_ids.items()}
+    ids = {name: number for snapshot in data.snapshots for name, number in snapshot.node_ids.items()}
     identifiers = {word for member in members for word in (member.name, str(member.id), *member.addresses) if word}
     identifiers |= aliases_among((node.name for node in nodes), identifiers).keys()
     matched = [node for node in nodes if node.is_active or not identifiers.isdisjoint((node.name, ids.get(node.name)))]
     if len(matched) < len(members):  # an unmatched entry of corosync.conf may be one of the offline nodes
         return {}
-    machines = {file.node for file in incident.inputs} | {file.node for file in incident.facts}
+    machines = {file.node for file in data.inputs} | {file.node for file in data.facts}
     unlisted = (node for node in nodes if node not in matched and node.name not in machines)
     return {node.name: Source(last.file, 1) for node in unlisted if node.state == "offline"}
 
 
-def leftover_nodes(incident: Incident) -> list[LeftoverNode]:
+def leftover_nodes(data: ClusterData) -> list[LeftoverNode]:
     """Return the old entries in the last status output and in the last list of `crm_node`, each name once."""
-    statuses = [snapshot for snapshot in incident.snapshots if snapshot.nodes]
-    leftovers = [*_leftovers_in_status(incident, statuses[-1:]), *_leftovers_in_crm_node(incident)]
+    statuses = [snapshot for snapshot in data.snapshots if snapshot.nodes]
+    leftovers = [*_leftovers_in_status(data, statuses[-1:]), *_leftovers_in_crm_node(data)]
     return list({node.name: node for node in reversed(leftovers)}.values())
 
 
-def _leftovers_in_status(incident: Incident, snapshots: Iterable[Snapshot]) -> Iterator[LeftoverNode]:
+def _leftovers_in_status(data: ClusterData, snapshots: Iterable[Snapshot]) -> Iterator[LeftoverNode]:
     for snapshot in snapshots:
         if not snapshot.leftovers:
             continue
-        lines = incident.quotes.around(Source(snapshot.file, 1), 0, _MAX_STATUS_LINES)
+        lines = data.quotes.around(Source(snapshot.file, 1), 0, _MAX_STATUS_LINES)
         for node in snapshot.leftovers:
             name = re.escape(node.name)
             entry = re.compile(
@@ -84,13 +82,13 @@ def _leftovers_in_status(incident: Incident, snapshots: Iterable[Snapshot]) -> I
             yield LeftoverNode(node.name, node_id, node.state or "offline", proof)
 
 
-def _leftovers_in_crm_node(incident: Incident) -> Iterator[LeftoverNode]:
+def _leftovers_in_crm_node(data: ClusterData) -> Iterator[LeftoverNode]:
     """Yield the entries that `crm_node -l` lists as lost while it lists a member of the same name."""
-    for file in incident.facts:
+    for file in data.facts:
         facts = file.facts
         if isinstance(facts, StackFacts):
             members = {member.name: member for member in facts.nodes}
             for lost in facts.lost_nodes:
                 if lost.name in members and lost.name is not None:
-                    proof = quotes(incident, (lost.source, members[lost.name].source))
+                    proof = quotes(data, (lost.source, members[lost.name].source))
                     yield LeftoverNode(lost.name, str(lost.id), "lost", proof)

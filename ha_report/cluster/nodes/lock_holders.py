@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.gathered_sections import gathered_sections
@@ -20,8 +20,8 @@ class HeldLock(NamedTuple):
     source: Source
 
 
-def held_locks(incident: Incident, node: str) -> Iterator[HeldLock]:
+def held_locks(data: ClusterData, node: str) -> Iterator[HeldLock]:
     """Yield the file locks of a node."""
-    for line in gathered_sections(incident, node, "culprits.txt").get("locks", ()):
+    for line in gathered_sections(data, node, "culprits.txt").get("locks", ()):
         if lock := _LOCK.fullmatch(line.text.strip()):
             yield HeldLock(int(lock[1]), lock[2], lock[3], Source(line.file, line.line))

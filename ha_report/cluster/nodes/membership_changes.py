@@ -5,7 +5,7 @@ Sources: `memb_state_operational_enter()` of exec/totemsrp.c in corosync, which 
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import between, events_of, timed_events_of, written_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import StackFacts
@@ -33,29 +33,29 @@ def name_if_known(node: str) -> str | None:
     return None if " " in node else node
 
 
-@per_incident
-def join_times(incident: Incident, node: str) -> list[int]:
+@per_cluster
+def join_times(data: ClusterData, node: str) -> list[int]:
     """Return in order when other nodes reported that a node had become a member."""
-    reports = _joins_by_node(incident).get(node, ())
+    reports = _joins_by_node(data).get(node, ())
     return [event.time_us for event in reports if event.time_us is not None and event.writer != node]
 
 
-@per_incident
-def _joins_by_node(incident: Incident) -> dict[str | None, list[Event]]:
+@per_cluster
+def _joins_by_node(data: ClusterData) -> dict[str | None, list[Event]]:
     return grouped(
-        (event for event in events_of(incident, "node-state") if event.value in MEMBER_STATES), lambda event: event.node
+        (event for event in events_of(data, "node-state") if event.value in MEMBER_STATES), lambda event: event.node
     )
 
 
-def corosync_only_changes(incident: Incident, reported: list[Event]) -> list[Event]:
+def corosync_only_changes(data: ClusterData, reported: list[Event]) -> list[Event]:
     """Return the changes of membership that only corosync reports, as "node-state" events.
 
     `reported` are the states that Pacemaker logged, in order of time; they take precedence.
     """
-    names = node_names(incident)
+    names = node_names(data)
     changes = (
         event._replace(kind="node-state", node=names.get(node_id) or label_for_node_id(node_id), value=state)
-        for event in timed_events_of(incident, "membership", "node-left-unclean")
+        for event in timed_events_of(data, "membership", "node-left-unclean")
         for node_id, state in member_changes_in(event)
     )
     return [change for change in changes if not _is_reported_by_pacemaker(change, reported)]
@@ -80,43 +80,41 @@ def member_changes_in(event: Event) -> Iterator[tuple[str, str]]:
             yield from ((node_id, state) for node_id in match[1].split())
 
 
-@per_incident
-def node_names(incident: Incident) -> dict[str, str]:
+@per_cluster
+def node_names(data: ClusterData) -> dict[str, str]:
     """Return the known names of nodes by their ids."""
     names: dict[str, str] = {}
-    states = events_of(incident, "node-state")
-    for event in events_of(incident, "membership"):
+    states = events_of(data, "node-state")
+    for event in events_of(data, "membership"):
         members = event.value_text.split()
         # A node that is alone sees only itself.  Other lines have the number of the ring as their value.
         if len(members) == 1 and "Members[" in event.text and event.writer:
             names[members[0]] = event.writer
         names |= _name_of_lost_node(event, states)
-    names |= dict(_ids_and_names(incident))
-    for file in incident.facts:
+    names |= dict(_ids_and_names(data))
+    for file in data.facts:
         if isinstance(file.facts, StackFacts):
             names_in_file = {str(member.id): member.name for member in file.facts.nodes if member.id and member.name}
             # crm_report has corosync-quorumtool print addresses in place of names.
             names |= {number: name for number, name in names_in_file.items() if number not in names or not ip_of(name)}
-    return names | (_name_of_fenced_node(incident, names) or _name_by_elimination(incident, names))
+    return names | (_name_of_fenced_node(data, names) or _name_by_elimination(data, names))
 
 
-def _name_by_elimination(incident: Incident, names: dict[str, str]) -> dict[str, str]:
+def _name_by_elimination(data: ClusterData, names: dict[str, str]) -> dict[str, str]:
     """Return the name of the only id that has none, if corosync and Pacemaker list the same members otherwise."""
-    lists = (event.value_text for event in events_of(incident, "membership") if "Members[" in event.text)
+    lists = (event.value_text for event in events_of(data, "membership") if "Members[" in event.text)
     ids = {node_id for members in lists for node_id in members.split()}
-    nodes = {node for node in _joins_by_node(incident) if node}
+    nodes = {node for node in _joins_by_node(data) if node}
     unnamed, without_id = ids - names.keys(), nodes - set(names.values())
     if len(ids) == len(nodes) and len(unnamed) == len(without_id) == 1:
         return {unnamed.pop(): without_id.pop()}
     return {}
 
 
-def _name_of_fenced_node(incident: Incident, names: dict[str, str]) -> dict[str, str]:
+def _name_of_fenced_node(data: ClusterData, names: dict[str, str]) -> dict[str, str]:
     """Return the name of the only id that has none, if exactly one fenced node has no id: they are the same node."""
-    ids = {
-        node_id for event in events_of(incident, "membership") for node_id, _ in member_changes_in(event)
-    } - names.keys()
-    fenced = {event.node for event in events_of(incident, *_FENCING_KINDS) if event.node} - set(names.values())
+    ids = {node_id for event in events_of(data, "membership") for node_id, _ in member_changes_in(event)} - names.keys()
+    fenced = {event.node for event in events_of(data, *_FENCING_KINDS) if event.node} - set(names.values())
     return {ids.pop(): fenced.pop()} if len(ids) == len(fenced) == 1 else {}
 
 
@@ -130,13 +128,13 @@ def _name_of_lost_node(event: Event, states: list[Event]) -> dict[str, str]:
     return {ids[0]: lost.pop()} if len(lost) == 1 else {}
 
 
-@per_incident
-def _joint_memberships(incident: Incident, node: str, other: str) -> list[Event]:
+@per_cluster
+def _joint_memberships(data: ClusterData, node: str, other: str) -> list[Event]:
     """Return the new memberships that two nodes logged at the same time: their clocks agreed then."""
-    others = written_by(incident, other, ("membership",))
+    others = written_by(data, other, ("membership",))
     return [
         event
-        for event in written_by(incident, node, ("membership",))
+        for event in written_by(data, node, ("membership",))
         if event.time_us is not None
         and "new membership" in event.text
         and any(
@@ -146,25 +144,25 @@ def _joint_memberships(incident: Incident, node: str, other: str) -> list[Event]
     ]
 
 
-def joined_between(incident: Incident, first: Event, second: Event) -> bool:
+def joined_between(data: ClusterData, first: Event, second: Event) -> bool:
     """Say whether the nodes that logged two lines formed a new membership between them."""
     if first.time_us is None or second.time_us is None or not first.writer or not second.writer:
         return False
-    memberships = _joint_memberships(incident, first.writer, second.writer)
+    memberships = _joint_memberships(data, first.writer, second.writer)
     return bool(between(memberships, *sorted((first.time_us, second.time_us))))
 
 
-def other_names(incident: Incident, node: str) -> frozenset[str]:
+def other_names(data: ClusterData, node: str) -> frozenset[str]:
     """Return the other names of the node's id: the machine was renamed, or two nodes have the same id."""
-    pairs = _ids_and_names(incident)
+    pairs = _ids_and_names(data)
     ids = {node_id for node_id, name in pairs if name == node}
     return frozenset(name for node_id, name in pairs if node_id in ids and name != node)
 
 
-@per_incident
-def _ids_and_names(incident: Incident) -> list[tuple[str, str]]:
+@per_cluster
+def _ids_and_names(data: ClusterData) -> list[tuple[str, str]]:
     """Return each id and name that Pacemaker logged together, in order of the last time that it did."""
-    states = reversed(events_of(incident, "node-state"))
+    states = reversed(events_of(data, "node-state"))
     pairs = (
         (match[1] or match[2], event.node) for event in states if event.node and (match := _NODE_ID.search(event.text))
     )

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.configuration import Interface, VersionFacts
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, network_at, routes_to_others
@@ -67,23 +67,21 @@ KINDS = {
 _Rows = Iterable[tuple[str, str, Source]]  # name, value, line
 
 
-def differences_of(incident: Incident, findings: Sequence[Finding] = ()) -> list[NodeDifference]:
+def differences_of(data: ClusterData, findings: Sequence[Finding] = ()) -> list[NodeDifference]:
     """Return the differences between the nodes, first those that the findings rest on."""
     quoted = {Source(line.file, line.line) for finding in findings for line in finding.evidence}
-    rows = [
-        row._replace(is_relevant=any(value.source in quoted for value in row.values)) for row in _differences(incident)
-    ]
+    rows = [row._replace(is_relevant=any(value.source in quoted for value in row.values)) for row in _differences(data)]
     return sorted(rows, key=lambda row: not row.is_relevant)
 
 
-@per_incident
-def _differences(incident: Incident) -> list[NodeDifference]:
-    nodes = sorted({file.node for file in incident.facts if file.node})
+@per_cluster
+def _differences(data: ClusterData) -> list[NodeDifference]:
+    nodes = sorted({file.node for file in data.facts if file.node})
     if len(nodes) <= 1:
         return []
     differences: list[NodeDifference] = []
     for kind, (read, is_whole) in _READERS.items():
-        tables = {node: _values_by_name(node, read(incident, node)) for node in nodes}
+        tables = {node: _values_by_name(node, read(data, node)) for node in nodes}
         differences += _compare_tables(
             kind, {node: table for node, table in tables.items() if table}, is_whole=is_whole
         )
@@ -108,8 +106,8 @@ def _compare_tables(
             yield NodeDifference(kind, name, values)
 
 
-def _paths(incident: Incident, node: str) -> _Rows:
-    for path, status in statuses_of(incident, node).items():
+def _paths(data: ClusterData, node: str) -> _Rows:
+    for path, status in statuses_of(data, node).items():
         is_made_by_service = is_volatile(path) or (is_log_path(path) and status.kind == "file")
         if not is_made_by_service:
             state: str = MISSING
@@ -118,35 +116,35 @@ def _paths(incident: Incident, node: str) -> _Rows:
             yield path, state, status.source
 
 
-def _checksums(incident: Incident, node: str) -> _Rows:
-    for path, status in statuses_of(incident, node).items():
+def _checksums(data: ClusterData, node: str) -> _Rows:
+    for path, status in statuses_of(data, node).items():
         if status.checksum and has_fixed_content(path):
             digest = status.checksum.rpartition("-")[2]  # without the id of the key, which all nodes share
             yield path, Phrase("checksum {digits}", digits=digest[:_CHECKSUM_DIGITS]), status.source
 
 
-def _accounts(incident: Incident, node: str) -> _Rows:
-    for account in system_of(incident, node).accounts:
+def _accounts(data: ClusterData, node: str) -> _Rows:
+    for account in system_of(data, node).accounts:
         number = _PRESENT if account.uid is None else f"uid {account.uid}"
         yield account.name, number if account.exists else MISSING, account.source
 
 
-def _agents(incident: Incident, node: str) -> _Rows:
-    return ((row.name, _PRESENT if row.installed else MISSING, row.source) for row in system_of(incident, node).agents)
+def _agents(data: ClusterData, node: str) -> _Rows:
+    return ((row.name, _PRESENT if row.installed else MISSING, row.source) for row in system_of(data, node).agents)
 
 
-def _host_names(incident: Incident, node: str) -> _Rows:
+def _host_names(data: ClusterData, node: str) -> _Rows:
     """Yield the first address of each name; a node's own name often has an address of the loopback."""
-    nodes = {file.node for file in incident.facts}
-    for entry in reversed(system_of(incident, node).hosts):
+    nodes = {file.node for file in data.facts}
+    for entry in reversed(system_of(data, node).hosts):
         is_local = (address := ip_of(entry.address)) is None or address.is_loopback
         for name in entry.names:
             if not (is_local and name.partition(".")[0] in nodes):
                 yield name, entry.address, entry.source
 
 
-def _routes(incident: Incident, node: str) -> _Rows:
-    network = network_at(incident, node, None)
+def _routes(data: ClusterData, node: str) -> _Rows:
+    network = network_at(data, node, None)
     if not network or not network.is_whole:
         return
     for route in routes_to_others(network):
@@ -154,8 +152,8 @@ def _routes(incident: Incident, node: str) -> _Rows:
         yield route.destination, next_hop, route.source
 
 
-def _interfaces(incident: Incident, node: str) -> _Rows:
-    network = network_at(incident, node, None)
+def _interfaces(data: ClusterData, node: str) -> _Rows:
+    network = network_at(data, node, None)
     if not network or not network.is_whole:
         return
     for interface in network.interfaces:
@@ -171,26 +169,24 @@ def _link_state(interface: Interface) -> str:
     return "NO-CARRIER" if interface.carrier is False else "UP"
 
 
-def _sysctls(incident: Incident, node: str) -> _Rows:
-    return (row for row in system_of(incident, node).sysctls if not _PER_NODE_SYSCTLS.match(row.name))
+def _sysctls(data: ClusterData, node: str) -> _Rows:
+    return (row for row in system_of(data, node).sysctls if not _PER_NODE_SYSCTLS.match(row.name))
 
 
-def _fstab(incident: Incident, node: str) -> _Rows:
+def _fstab(data: ClusterData, node: str) -> _Rows:
     """Return the fstab entries without their devices, as each node has its own disks."""
-    return (
-        (row.directory, f"{row.type} {','.join(row.options)}", row.source) for row in system_of(incident, node).fstab
-    )
+    return ((row.directory, f"{row.type} {','.join(row.options)}", row.source) for row in system_of(data, node).fstab)
 
 
-def _os_versions(incident: Incident, node: str) -> _Rows:
-    for file in incident.facts:
+def _os_versions(data: ClusterData, node: str) -> _Rows:
+    for file in data.facts:
         if file.node == node and isinstance(file.facts, VersionFacts):
             versions = {Phrase("distribution"): file.facts.distribution, Phrase("kernel"): file.facts.kernel}
             yield from ((name, *version) for name, version in versions.items() if version)
 
 
 # In the order of the report's table.  The flag says whether the reader lists every item of its kind on a node.
-_READERS: dict[str, tuple[Callable[[Incident, str], _Rows], bool]] = {
+_READERS: dict[str, tuple[Callable[[ClusterData, str], _Rows], bool]] = {
     "path": (_paths, False),
     "content": (_checksums, False),
     "account": (_accounts, False),
@@ -199,11 +195,11 @@ _READERS: dict[str, tuple[Callable[[Incident, str], _Rows], bool]] = {
     "route": (_routes, True),
     "interface": (_interfaces, True),
     "sysctl": (_sysctls, False),
-    "lvm": (lambda incident, node: system_of(incident, node).lvm_settings, True),
+    "lvm": (lambda data, node: system_of(data, node).lvm_settings, True),
     "fstab": (_fstab, True),
-    "unit": (lambda incident, node: system_of(incident, node).unit_files, False),
-    "unit setting": (lambda incident, node: system_of(incident, node).unit_settings, False),
-    "security": (lambda incident, node: system_of(incident, node).security_modes, False),
+    "unit": (lambda data, node: system_of(data, node).unit_files, False),
+    "unit setting": (lambda data, node: system_of(data, node).unit_settings, False),
+    "security": (lambda data, node: system_of(data, node).security_modes, False),
     "system": (_os_versions, False),
-    "package": (lambda incident, node: system_of(incident, node).packages, True),
+    "package": (lambda data, node: system_of(data, node).packages, True),
 }

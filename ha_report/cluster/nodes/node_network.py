@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.configuration import Address, Interface, NetworkFacts, Route
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_order import untimed_first, with_times
@@ -123,12 +123,12 @@ def _is_shared_subnet(destination: str) -> bool:
     return network is not None and network.num_addresses > 1 and not (network.is_link_local or network.is_multicast)
 
 
-@per_incident
-def networks_of(incident: Incident, node: str) -> list[NodeNetwork]:
+@per_cluster
+def networks_of(data: ClusterData, node: str) -> list[NodeNetwork]:
     """Return the known networks of `node`, one for each folder of files, in order of time."""
     folders: dict[str, NodeNetwork] = defaultdict(lambda: NodeNetwork(node, None))
-    incomplete = {entry.path for entry in incident.inputs if not entry.is_whole}
-    for file in incident.facts:
+    incomplete = {entry.path for entry in data.inputs if not entry.is_whole}
+    for file in data.facts:
         if file.node != node or not isinstance(file.facts, NetworkFacts):
             continue
         folder = file.file.rpartition("/")[0]
@@ -146,11 +146,11 @@ def networks_of(incident: Incident, node: str) -> list[NodeNetwork]:
     return sorted(networks, key=untimed_first)
 
 
-def network_at(incident: Incident, node: str | None, time_us: int | None) -> NodeNetwork | None:
+def network_at(data: ClusterData, node: str | None, time_us: int | None) -> NodeNetwork | None:
     """Return the network of `node` nearest to `time_us`; if no time is known, the last one."""
     if node is None:
         return None
-    networks = networks_of(incident, node)
+    networks = networks_of(data, node)
     timed = with_times(networks)
     if time_us is None or not timed:
         return networks[-1] if networks else None
@@ -158,11 +158,11 @@ def network_at(incident: Incident, node: str | None, time_us: int | None) -> Nod
     return nearest
 
 
-@per_incident
-def last_networks(incident: Incident) -> list[NodeNetwork]:
+@per_cluster
+def last_networks(data: ClusterData) -> list[NodeNetwork]:
     """Return the last known network of each node."""
-    names = dict.fromkeys(file.node for file in incident.facts if file.node and isinstance(file.facts, NetworkFacts))
-    networks = [network_at(incident, name, None) for name in names]
+    names = dict.fromkeys(file.node for file in data.facts if file.node and isinstance(file.facts, NetworkFacts))
+    networks = [network_at(data, name, None) for name in names]
     return [network for network in networks if network is not None]
 
 

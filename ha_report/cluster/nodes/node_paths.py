@@ -2,7 +2,7 @@
 
 from pathlib import PurePosixPath
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, configurations, configured_resources, resource_of
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.node_system import PathStatus
@@ -17,16 +17,16 @@ _SYSTEM_DIRECTORY = lazy_compile(
 )
 
 
-def status_of(incident: Incident, node: str, path: str) -> PathStatus | None:
+def status_of(data: ClusterData, node: str, path: str) -> PathStatus | None:
     """Return the status of a path; None if it was not gathered, or lies on storage that the cluster had not mounted there."""
-    return statuses_of(incident, node).get(path.rstrip("/") or "/")
+    return statuses_of(data, node).get(path.rstrip("/") or "/")
 
 
-@per_incident
-def statuses_of(incident: Incident, node: str) -> dict[str, PathStatus]:
+@per_cluster
+def statuses_of(data: ClusterData, node: str) -> dict[str, PathStatus]:
     """Return the status of each known path on a node."""
-    system = system_of(incident, node)
-    unmounted = cluster_mounts(incident) - {mount.directory for mount in system.mounts}
+    system = system_of(data, node)
+    unmounted = cluster_mounts(data) - {mount.directory for mount in system.mounts}
     return {
         status.path: status
         for status in system.paths
@@ -34,29 +34,29 @@ def statuses_of(incident: Incident, node: str) -> dict[str, PathStatus]:
     }
 
 
-def cluster_mounts(incident: Incident) -> frozenset[str]:
+def cluster_mounts(data: ClusterData) -> frozenset[str]:
     """Return the directories on which the cluster mounts file systems."""
-    return _paths_created_by(incident, "Filesystem", "directory")
+    return _paths_created_by(data, "Filesystem", "directory")
 
 
-def cluster_links(incident: Incident) -> frozenset[str]:
+def cluster_links(data: ClusterData) -> frozenset[str]:
     """Return the symbolic links that the cluster creates."""
-    return _paths_created_by(incident, "symlink", "link")
+    return _paths_created_by(data, "symlink", "link")
 
 
-@per_incident
-def _paths_created_by(incident: Incident, agent: str, parameter: str) -> frozenset[str]:
+@per_cluster
+def _paths_created_by(data: ClusterData, agent: str, parameter: str) -> frozenset[str]:
     return frozenset(
         path.rstrip("/")
-        for resource in configured_resources(incident)
+        for resource in configured_resources(data)
         if agent_type(resource.agent) == agent and (path := resource.parameters.get(parameter))
     )
 
 
-def provider_of(incident: Incident, path: str, consumer: str | None) -> ConfiguredResource | None:
+def provider_of(data: ClusterData, path: str, consumer: str | None) -> ConfiguredResource | None:
     """Return the resource, other than `consumer`, that mounts the file system or activates the volume group of a path."""
-    configured = next(configurations(incident), None)
-    excluded = resource_of(incident, consumer) if consumer else None
+    configured = next(configurations(data), None)
+    excluded = resource_of(data, consumer) if consumer else None
     if not configured:
         return None
     providers = [

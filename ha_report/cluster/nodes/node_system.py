@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.model.node_system import PackageChange, PathStatus, SudoCommand, SystemFacts
 from ha_report.cluster.time_order import follows_within, untimed_first
@@ -12,12 +12,12 @@ from ha_report.cluster.time_tolerances import DENIAL_TO_FAILURE, LONGEST_UPGRADE
 from ha_report.times import SECOND
 
 
-@per_incident
-def system_of(incident: Incident, node: str) -> SystemFacts:
+@per_cluster
+def system_of(data: ClusterData, node: str) -> SystemFacts:
     """Return the rows of all files of a node, the newest file's last, without duplicate changes and commands."""
-    files = [file.facts for file in incident.facts if file.node == node and isinstance(file.facts, SystemFacts)]
+    files = [file.facts for file in data.facts if file.node == node and isinstance(file.facts, SystemFacts)]
     merged = SystemFacts(*(tuple(chain.from_iterable(rows)) for rows in zip(*files, strict=True)))
-    key = _common_checksum_key(incident)
+    key = _common_checksum_key(data)
     paths_with_stat = {
         row.path for row in merged.paths if row.changed_us is not None
     }  # more detailed than a directory listing
@@ -33,21 +33,21 @@ def system_of(incident: Incident, node: str) -> SystemFacts:
     )
 
 
-def denials_near(incident: Incident, node: str | None, time_us: int | None) -> list[Evidence]:
+def denials_near(data: ClusterData, node: str | None, time_us: int | None) -> list[Evidence]:
     """Return what auditd logged as denied on a node about that time."""
     if node is None or time_us is None:
         return []
-    near = (row for row in system_of(incident, node).denials if abs(row.time_us - time_us) <= DENIAL_TO_FAILURE)
+    near = (row for row in system_of(data, node).denials if abs(row.time_us - time_us) <= DENIAL_TO_FAILURE)
     return [Evidence(*row.source, row.text) for row in near]
 
 
-@per_incident
-def _common_checksum_key(incident: Incident) -> str:
+@per_cluster
+def _common_checksum_key(data: ClusterData) -> str:
     """Return the id of the hash key that most nodes' checksums use.
 
     Each collection has a new key, so checksums with different keys cannot be compared.
     """
-    systems = ((file.node, file.facts) for file in incident.facts if isinstance(file.facts, SystemFacts))
+    systems = ((file.node, file.facts) for file in data.facts if isinstance(file.facts, SystemFacts))
     keys = dict.fromkeys((node, _checksum_key(row)) for node, facts in systems for row in facts.paths if row.checksum)
     counts = Counter(key for _, key in keys)
     return max(counts, key=counts.__getitem__, default="")

@@ -7,7 +7,7 @@ from collections import Counter
 from itertools import combinations
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.model.configuration import MembersSeen, StackFacts
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Snapshot
@@ -50,12 +50,12 @@ class View(NamedTuple):
         return is_missing and other.shows_itself_as_member
 
 
-@per_incident
-def last_views(incident: Incident) -> tuple[View, ...]:
+@per_cluster
+def last_views(data: ClusterData) -> tuple[View, ...]:
     """Return the latest status output of each node within the last hour; outputs of no known node count as the DC's."""
-    nodes = {file.path: file.node for file in incident.inputs}
-    outputs = [snapshot for snapshot in incident.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes]
-    outputs = outputs or [cib for cib in incident.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state]
+    nodes = {file.path: file.node for file in data.inputs}
+    outputs = [snapshot for snapshot in data.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes]
+    outputs = outputs or [cib for cib in data.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state]
     # Lists of nodes that were copied without the heading have no time: then all count as simultaneous.
     last = latest_rows(outputs, GATHERING_BY_HAND) or outputs
     files = Counter(snapshot.file for snapshot in last)
@@ -93,22 +93,22 @@ def _are_ids(members: tuple[str, ...]) -> bool:
     return all(member.isdigit() for member in members)
 
 
-@per_incident
-def separate_memberships(incident: Incident) -> tuple[MembershipView, MembershipView] | None:
+@per_cluster
+def separate_memberships(data: ClusterData) -> tuple[MembershipView, MembershipView] | None:
     """Return two nodes that run corosync but are not in the same membership; None if none are known."""
-    status_nodes = next((snapshot.nodes for snapshot in reversed(incident.snapshots) if snapshot.nodes), [])
+    status_nodes = next((snapshot.nodes for snapshot in reversed(data.snapshots) if snapshot.nodes), [])
     members = {node.name for node in status_nodes if node.lowercase_state.startswith(("online", "standby"))}
-    for view, other in combinations(_last_memberships(incident, [node.name for node in status_nodes]), 2):
+    for view, other in combinations(_last_memberships(data, [node.name for node in status_nodes]), 2):
         if view.is_separate_from(other) and not {view.node, other.node} <= members:
             return view, other
     return None
 
 
-def _last_memberships(incident: Incident, status_names: list[str]) -> tuple[MembershipView, ...]:
+def _last_memberships(data: ClusterData, status_names: list[str]) -> tuple[MembershipView, ...]:
     """Return the last output of each node whose name is known."""
-    names = list(dict.fromkeys([*status_names, *known_nodes(incident)]))
+    names = list(dict.fromkeys([*status_names, *known_nodes(data)]))
     views: dict[str, MembershipView] = {}
-    for file in incident.facts:
+    for file in data.facts:
         if not isinstance(file.facts, StackFacts):
             continue
         for seen in file.facts.members_seen:
@@ -118,9 +118,9 @@ def _last_memberships(incident: Incident, status_names: list[str]) -> tuple[Memb
     return tuple(views.values())
 
 
-def may_be_same_node(incident: Incident, host: str | None, node: str | None) -> bool:
+def may_be_same_node(data: ClusterData, host: str | None, node: str | None) -> bool:
     """Say whether `host` can be `node`; it can if either is unknown."""
-    return host is None or node is None or _node_name_for_host(host, [*known_nodes(incident), node]) == node
+    return host is None or node is None or _node_name_for_host(host, [*known_nodes(data), node]) == node
 
 
 def _node_name_for_host(host: str, names: list[str]) -> str:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configured_resources, machine_facts
 from ha_report.cluster.model.configuration import OpenFile
 from ha_report.cluster.nodes.node_views import may_be_same_node
@@ -16,21 +16,21 @@ _MAX_NAMED_PROCESSES = 3
 _MAPPER_PATH = lazy_compile(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|--)+)")
 
 
-def path_users(incident: Incident, resource: str | None, node: str | None, path: str) -> list[OpenFile]:
+def path_users(data: ClusterData, resource: str | None, node: str | None, path: str) -> list[OpenFile]:
     """Return for each process that uses `path`, or a path below it, a file that it has open; none if no output shows it.
 
     Returns nothing if the resource still runs on the node, as its clients then use the path legitimately.
     """
     if len(path) < 2 or not path.startswith("/"):  # noqa: PLR2004 - all processes use "/"
         return []
-    running = resource_location(incident, resource).running if resource else ()
+    running = resource_location(data, resource).running if resource else ()
     if running and node in (None, *running):
         return []
-    paths = [_normalised(path), *_mount_points_of(incident, _normalised(path))]
+    paths = [_normalised(path), *_mount_points_of(data, _normalised(path))]
     by_process: dict[tuple[str, int | None], OpenFile] = {}
-    for owner, facts in machine_facts(incident):
+    for owner, facts in machine_facts(data):
         for open_file in facts.open_files:
-            if may_be_same_node(incident, open_file.host or owner, node) and any(
+            if may_be_same_node(data, open_file.host or owner, node) and any(
                 _is_at_or_below(open_file.path, directory) for directory in paths
             ):
                 by_process.setdefault((open_file.process, open_file.pid), open_file)
@@ -64,11 +64,11 @@ def _normalised(path: str) -> str:
     return f"/dev/{mapped['group']}/{mapped['volume']}".replace("--", "-")
 
 
-def _mount_points_of(incident: Incident, device: str) -> Iterator[str]:
+def _mount_points_of(data: ClusterData, device: str) -> Iterator[str]:
     """Yield where the cluster mounts a device, or the volumes of a volume group."""
     if not device.startswith("/dev/"):
         return
-    for resource in configured_resources(incident):
+    for resource in configured_resources(data):
         source, directory = resource.parameters.get("device"), resource.parameters.get("directory")
         if source and directory and _is_at_or_below(source, device):
             yield directory.rstrip("/")

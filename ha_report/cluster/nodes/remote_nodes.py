@@ -5,7 +5,7 @@ Sources: `remote_node_up()` and `remote_node_down()` of daemons/controld/control
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, resource_of
 from ha_report.cluster.event_lookups import (
     distinct_events,
@@ -25,30 +25,30 @@ from ha_report.times import MILLISECOND
 _CONTROLLERS = ("crmd", "pacemaker-controld", None)
 
 
-@per_incident
-def remote_nodes(incident: Incident) -> frozenset[str]:
+@per_cluster
+def remote_nodes(data: ClusterData) -> frozenset[str]:
     """Return the nodes that a status calls remote, or that have the name of a resource and run no controller."""
-    status_nodes = (node for snapshot in incident.snapshots for node in snapshot.nodes)
+    status_nodes = (node for snapshot in data.snapshots for node in snapshot.nodes)
     names = {node.name for node in status_nodes if not {"remote", "guest"}.isdisjoint(node.roles)}
-    names |= {event.node for event in events_of(incident, "remote-node-lost") if event.node}
-    for node in {event.node for event in events_of(incident, "node-state") if event.node}:
-        if results_of(incident, node) and not written_by(incident, node, ("operation-result", "controller-state")):
+    names |= {event.node for event in events_of(data, "remote-node-lost") if event.node}
+    for node in {event.node for event in events_of(data, "node-state") if event.node}:
+        if results_of(data, node) and not written_by(data, node, ("operation-result", "controller-state")):
             names.add(node)
     return frozenset(names)
 
 
-def failed_machine_of(incident: Incident, guest: str, host: str | None) -> str | None:
+def failed_machine_of(data: ClusterData, guest: str, host: str | None) -> str | None:
     """Return the failed virtual machine of a guest node whose connection from `host` has failed.
 
     Pacemaker marks the two as failed together.  A status lists no resource for a guest's connection.  So without the
     configuration, it is the only failed virtual machine on that host.
     """
-    is_listed = any(state.id == guest and state.agent for state in incident.resources)
+    is_listed = any(state.id == guest and state.agent for state in data.resources)
     machines = []
-    for state in incident.resources:
+    for state in data.resources:
         if not state.failed:
             continue
-        configured = resource_of(incident, state.id)
+        configured = resource_of(data, state.id)
         if configured and configured.meta.get("remote-node") == guest:
             return state.id
         if configured is None and state.node == host and agent_type(state.agent) in ("VirtualDomain", "Xen"):
@@ -56,7 +56,7 @@ def failed_machine_of(incident: Incident, guest: str, host: str | None) -> str |
     return machines[0] if len(machines) == 1 and not is_listed else None
 
 
-def states_of_remote(incident: Incident, node: str, reports: list[TimedEvent]) -> list[TimedEvent]:
+def states_of_remote(data: ClusterData, node: str, reports: list[TimedEvent]) -> list[TimedEvent]:
     """Return the lines that show a remote node leaving or joining, in order, as "node-state" events.
 
     The controller may report a loss only after the fencing, so the failure of the connection counts, too.
@@ -65,10 +65,10 @@ def states_of_remote(incident: Incident, node: str, reports: list[TimedEvent]) -
     states = [
         report
         for report in controller_reports
-        if report.value not in LOST_STATES or _is_real_loss(incident, report, controller_reports)
+        if report.value not in LOST_STATES or _is_real_loss(data, report, controller_reports)
     ]
     return sorted(
-        [*states, *_states_from_connection(incident, node)], key=lambda item: (item.time_us, item.file, item.line)
+        [*states, *_states_from_connection(data, node)], key=lambda item: (item.time_us, item.file, item.line)
     )
 
 
@@ -77,9 +77,9 @@ def has_lost_connection(reports: Iterable[Event]) -> bool:
     return any(report.operation == "monitor" for report in reports)
 
 
-def last_good_monitor_us(incident: Incident, node: str, failed_us: int) -> int | None:
+def last_good_monitor_us(data: ClusterData, node: str, failed_us: int) -> int | None:
     """Return a time at which a remote node still answered, if the monitor of its connection is configured."""
-    connection = resource_of(incident, node)
+    connection = resource_of(data, node)
     monitors = []
     if connection:
         monitors = [operation for operation in connection.operations if operation.name == "monitor"]
@@ -91,27 +91,27 @@ def last_good_monitor_us(incident: Incident, node: str, failed_us: int) -> int |
     return failed_us - max(waits_ms) * MILLISECOND if waits_ms else None
 
 
-def _is_real_loss(incident: Incident, report: TimedEvent, reports: list[TimedEvent]) -> bool:
+def _is_real_loss(data: ClusterData, report: TimedEvent, reports: list[TimedEvent]) -> bool:
     """Say whether a node was really lost: it is also called lost while it connects, and by a new controller."""
     time_us = report.time_us
     recent = timed_between(reports, time_us - LOSS_REPORTED, time_us)
     joins = [other.time_us for other in recent if other.writer == report.writer and other.value not in LOST_STATES]
     if joins and time_us - joins[-1] <= ONE_MOMENT:
         return False
-    starts = timed_between(written_by(incident, report.writer, ("stack-started",)), time_us - LOSS_REPORTED, time_us)
+    starts = timed_between(written_by(data, report.writer, ("stack-started",)), time_us - LOSS_REPORTED, time_us)
     return not starts or any(join_us >= starts[-1].time_us for join_us in joins)
 
 
-def _states_from_connection(incident: Incident, node: str) -> Iterator[TimedEvent]:
+def _states_from_connection(data: ClusterData, node: str) -> Iterator[TimedEvent]:
     started_us = 0
-    for result in distinct_events(results_of(incident, node)):
+    for result in distinct_events(results_of(data, node)):
         if result.kind != "operation-result" or not has_time(result) or result.status in (CANCELLED, PENDING):
             continue
         if result.operation == "start" and result.rc == OcfRc.OK:
             started_us = result.time_us
             yield result._replace(kind="node-state", node=node, value="member")
         elif result.operation == "stop":  # Pacemaker 3 logs no state of a node that has asked to leave
-            if logged_about(incident, node, started_us, result.time_us, "node-shutdown-requested"):
+            if logged_about(data, node, started_us, result.time_us, "node-shutdown-requested"):
                 started_us = result.time_us
                 yield result._replace(kind="node-state", node=node, value="lost")
         elif (

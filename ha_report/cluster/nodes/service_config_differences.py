@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.ip_addresses import address_resources
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.node_system import ConfigFile, ConfigLine
@@ -26,25 +26,25 @@ class LineDifference(NamedTuple):
     other: ConfigLine | None
 
 
-@per_incident
-def config_files(incident: Incident, node: str) -> dict[str, ConfigFile]:
+@per_cluster
+def config_files(data: ClusterData, node: str) -> dict[str, ConfigFile]:
     """Return the configuration files whose text was gathered on a node, by path."""
-    return {file.path: file for file in system_of(incident, node).config_files}
+    return {file.path: file for file in system_of(data, node).config_files}
 
 
-@per_incident
-def differing_lines(incident: Incident, node: str, peer: str) -> tuple[LineDifference, ...]:
+@per_cluster
+def differing_lines(data: ClusterData, node: str, peer: str) -> tuple[LineDifference, ...]:
     """Return the differences of the files that were gathered whole on both nodes; `local` is the line of `node`.
 
     Comments, spacing and order are ignored, and so is each node's own name or address.
     """
-    peer_files = config_files(incident, peer)
+    peer_files = config_files(data, peer)
     differences: list[LineDifference] = []
-    for path, file in config_files(incident, node).items():
+    for path, file in config_files(data, node).items():
         if path in peer_files and file.is_whole and peer_files[path].is_whole:
             node_lines, peer_lines = (
-                _normalised_lines(incident, node, file),
-                _normalised_lines(incident, peer, peer_files[path]),
+                _normalised_lines(data, node, file),
+                _normalised_lines(data, peer, peer_files[path]),
             )
             if not are_comparable([*node_lines.values(), *peer_lines.values()]):
                 node_lines, peer_lines = _without_mask_numbers(node_lines), _without_mask_numbers(peer_lines)
@@ -59,9 +59,9 @@ def key_of(line: ConfigLine) -> str:
     return _KEY.match(line.text)[0]  # type: ignore[index]  # the pattern matches any text
 
 
-def _normalised_lines(incident: Incident, node: str, file: ConfigFile) -> dict[ConfigLine, str]:
+def _normalised_lines(data: ClusterData, node: str, file: ConfigFile) -> dict[ConfigLine, str]:
     """Return the text of each line without the node's own name and addresses."""
-    network, virtual_ips = network_at(incident, node, None), {address for _, address in address_resources(incident)}
+    network, virtual_ips = network_at(data, node, None), {address for _, address in address_resources(data)}
     own_name = re.compile(rf"(?<![A-Za-z0-9]){re.escape(node.partition('.')[0])}(?![A-Za-z0-9])(?:\..*)?")
 
     def normalised(word: str) -> str:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, resource_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import ListeningPort
@@ -22,32 +22,32 @@ _HOST = lazy_compile(r"(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[A-Za-z][\w.-]{0,200}
 _PROGRAMS = {"pgsql": ("postgres", "postmaster"), "mysql": ("mysqld", "mariadbd"), "apache": ("apache2", "httpd"), "redis": ("redis-server",)}  # fmt: skip
 
 
-def needs_of(incident: Incident, node: str, resource: str, *kinds: str) -> list[Need]:
+def needs_of(data: ClusterData, node: str, resource: str, *kinds: str) -> list[Need]:
     """Return the requirements of the given kinds that a node recorded for a resource."""
-    return [need for need in _needs_by_resource(incident, node).get(resource, ()) if need.kind in kinds]
+    return [need for need in _needs_by_resource(data, node).get(resource, ()) if need.kind in kinds]
 
 
-@per_incident
-def _needs_by_resource(incident: Incident, node: str) -> dict[str, list[Need]]:
-    return grouped(system_of(incident, node).needs, lambda need: need.resource)
+@per_cluster
+def _needs_by_resource(data: ClusterData, node: str) -> dict[str, list[Need]]:
+    return grouped(system_of(data, node).needs, lambda need: need.resource)
 
 
-def account_names(incident: Incident, trouble: Trouble, node: str, defaults: dict[str, str]) -> list[str]:
+def account_names(data: ClusterData, trouble: Trouble, node: str, defaults: dict[str, str]) -> list[str]:
     """Return the accounts of a resource, by its parameters, its agent's defaults, its unit and its processes."""
-    facts, settings = system_of(incident, node), {**defaults, **trouble.named}
+    facts, settings = system_of(data, node), {**defaults, **trouble.named}
     names = [value for name, value in settings.items() if _ACCOUNT_PARAMETER.fullmatch(name)]
     unit = f"{trouble.agent_type.removesuffix('.service')}.service User"
     names += [row.value for row in facts.unit_settings if row.name == unit]
-    names += [need.thing for need in needs_of(incident, node, trouble.resource, "user", "account")]
+    names += [need.thing for need in needs_of(data, node, trouble.resource, "user", "account")]
     return [name for name in dict.fromkeys(names) if name not in ("", "-", "root")]
 
 
-def ports_of(incident: Incident, node: str, resource: str) -> list[ListeningPort]:
+def ports_of(data: ClusterData, node: str, resource: str) -> list[ListeningPort]:
     """Return the ports of a resource on a node where it runs: those of its processes, or else of its program."""
-    configured = resource_of(incident, resource)
-    processes = dict(need.thing.partition(" ")[::2] for need in needs_of(incident, node, resource, "process"))
+    configured = resource_of(data, resource)
+    processes = dict(need.thing.partition(" ")[::2] for need in needs_of(data, node, resource, "process"))
     if processes:
-        return [row for row in listeners_on(incident, node) if str(row.pid) in processes]
+        return [row for row in listeners_on(data, node) if str(row.pid) in processes]
     if configured is None:
         return []
     programs = set()
@@ -55,13 +55,13 @@ def ports_of(incident: Incident, node: str, resource: str) -> list[ListeningPort
         kind = kind.removesuffix(".service")
         programs = {kind, *_PROGRAMS.get(kind, ())}
     configured_ports = {value for name, value in configured.parameters.items() if name in ("port", "pgport")}
-    return [row for row in listeners_on(incident, node) if row.process in programs or str(row.port) in configured_ports]
+    return [row for row in listeners_on(data, node) if row.process in programs or str(row.port) in configured_ports]
 
 
-def possible_hosts(incident: Incident, node: str, resource: str) -> Iterator[tuple[str, int | None, Source]]:
+def possible_hosts(data: ClusterData, node: str, resource: str) -> Iterator[tuple[str, int | None, Source]]:
     """Yield the words in the parameters and the configuration of a resource that may be hosts, each with its port."""
-    configured = resource_of(incident, resource)
-    texts = [(need.word(0), need.source) for need in needs_of(incident, node, resource, "host", "peer")]
+    configured = resource_of(data, resource)
+    texts = [(need.word(0), need.source) for need in needs_of(data, node, resource, "host", "peer")]
     if configured:
         for name, value in configured.parameters.items():
             if not _SECRET_PARAMETER.search(name) and not value.startswith("/"):
@@ -70,17 +70,17 @@ def possible_hosts(incident: Incident, node: str, resource: str) -> Iterator[tup
         yield from ((host, int(port) if port else None, source) for host, port in _HOST.findall(text))
 
 
-def certificates_of(incident: Incident, node: str, resource: str) -> Iterator[tuple[str, int, Source]]:
+def certificates_of(data: ClusterData, node: str, resource: str) -> Iterator[tuple[str, int, Source]]:
     """Yield the path of each certificate of a resource, and when it expires."""
-    for need in needs_of(incident, node, resource, "certificate"):
+    for need in needs_of(data, node, resource, "certificate"):
         if match := re.fullmatch(r"(\d{1,11}) (/.*)", need.thing):
             yield match[2], int(match[1]) * SECOND, need.source
 
 
-def has_same_settings(incident: Incident, path: str, node: str, peer: str) -> bool:
+def has_same_settings(data: ClusterData, path: str, node: str, peer: str) -> bool:
     """Say whether a file is known to have the same settings on two nodes; not if it has masked values."""
-    files = [config_files(incident, name).get(path) for name in (node, peer)]
+    files = [config_files(data, name).get(path) for name in (node, peer)]
     is_comparable = all(
         file and file.is_whole and not any("******" in line.text for line in file.lines) for file in files
     )
-    return is_comparable and all(row.path != path for row in differing_lines(incident, node, peer))
+    return is_comparable and all(row.path != path for row in differing_lines(data, node, peer))

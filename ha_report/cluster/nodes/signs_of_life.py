@@ -6,7 +6,7 @@ Sources: `timer_function_orf_token_timeout()` and `timer_function_orf_token_warn
 from bisect import bisect_right
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, time_or_end, timed_between, written_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
@@ -25,21 +25,21 @@ _SIGN_OF_LIFE_KINDS = (
 _TOKEN_WAIT = lazy_compile(r"has not been received in (\d{1,9}) ms|token timed out \((\d{1,9})ms\)")
 
 
-def last_sign_of_life(incident: Incident, node: str, until_us: int) -> Event | None:
+def last_sign_of_life(data: ClusterData, node: str, until_us: int) -> Event | None:
     """Return the last line up to a time that shows a node alive: its own, or the DC's about an operation there."""
     candidates = (
         _last_event_until(events, until_us)
         for events in (
-            written_by(incident, node, _SIGN_OF_LIFE_KINDS),
-            _confirmed_actions_by_node(incident).get(node, []),
+            written_by(data, node, _SIGN_OF_LIFE_KINDS),
+            _confirmed_actions_by_node(data).get(node, []),
         )
     )
     return max(filter(None, candidates), key=time_or_end, default=None)
 
 
-def last_event_logged_by(incident: Incident, node: str, until_us: int) -> Event | None:
+def last_event_logged_by(data: ClusterData, node: str, until_us: int) -> Event | None:
     """Return the last line up to a time that the cluster wrote on a node."""
-    return _last_event_until(written_by(incident, node, _SIGN_OF_LIFE_KINDS), until_us)
+    return _last_event_until(written_by(data, node, _SIGN_OF_LIFE_KINDS), until_us)
 
 
 def _last_event_until(events: list[Event], until_us: int) -> Event | None:
@@ -47,35 +47,33 @@ def _last_event_until(events: list[Event], until_us: int) -> Event | None:
     return events[index - 1] if index else None
 
 
-@per_incident
-def _confirmed_actions_by_node(incident: Incident) -> dict[str | None, list[Event]]:
-    return grouped(
-        (event for event in events_of(incident, "action-confirmed") if event.rc == 0), lambda event: event.node
-    )
+@per_cluster
+def _confirmed_actions_by_node(data: ClusterData) -> dict[str | None, list[Event]]:
+    return grouped((event for event in events_of(data, "action-confirmed") if event.rc == 0), lambda event: event.node)
 
 
-def silent_since(incident: Incident, departure: Departure) -> int:
+def silent_since(data: ClusterData, departure: Departure) -> int:
     """Return when another node first noticed that a lost one did not answer: its last link went down, or the token stopped."""
-    signs = (*_lost_links(incident, departure), *_missing_tokens(incident, departure))
+    signs = (*_lost_links(data, departure), *_missing_tokens(data, departure))
     return min([departure.time_us, *(sign.time_us for sign in signs)])
 
 
-def in_ring_until(incident: Incident, departure: Departure) -> int | None:
+def in_ring_until(data: ClusterData, departure: Departure) -> int | None:
     """Return a time at which a lost node still passed the token on, if another one logged how long it had waited for it."""
     times = [
         event.time_us - round(int(match[1] or match[2]) * MILLISECOND * TOKEN_HOLD_FACTOR)
-        for event in _missing_tokens(incident, departure)
+        for event in _missing_tokens(data, departure)
         if (match := _TOKEN_WAIT.search(event.text))
     ]
     return min(times, default=None)
 
 
-def _lost_links(incident: Incident, departure: Departure) -> list[TimedEvent]:
+def _lost_links(data: ClusterData, departure: Departure) -> list[TimedEvent]:
     """Return each observer's line about losing its last link to the node, unless a link came up again."""
-    ids = {node_id for node_id, name in node_names(incident).items() if name == departure.node}
+    ids = {node_id for node_id, name in node_names(data).items() if name == departure.node}
     lost: dict[str | None, TimedEvent] = {}
     just_started: set[str | None] = set()  # corosync reports every node as unreachable when it starts
-    for event in _observer_events_before_loss(incident, departure, "link-lost", "link-state", "stack-started"):
+    for event in _observer_events_before_loss(data, departure, "link-lost", "link-state", "stack-started"):
         if event.kind == "stack-started" and "Corosync" in event.text:
             just_started.add(event.writer)
         elif event.kind == "link-state" and event.reason in ids:
@@ -86,10 +84,10 @@ def _lost_links(incident: Incident, departure: Departure) -> list[TimedEvent]:
     return list(lost.values())
 
 
-def _missing_tokens(incident: Incident, departure: Departure) -> list[TimedEvent]:
+def _missing_tokens(data: ClusterData, departure: Departure) -> list[TimedEvent]:
     """Return the lines about the lost token since the last membership: each node's last warning and timeout."""
     waiting: dict[str | None, list[TimedEvent]] = {}
-    for event in _observer_events_before_loss(incident, departure, "token-lost", "membership"):
+    for event in _observer_events_before_loss(data, departure, "token-lost", "membership"):
         if event.kind == "membership":
             if event.time_us < departure.time_us - CLOCK_SKEW:
                 waiting.pop(event.writer, None)
@@ -114,12 +112,12 @@ def _without_stale_warning(events: list[TimedEvent]) -> list[TimedEvent]:
     return events
 
 
-def _observer_events_before_loss(incident: Incident, departure: Departure, *kinds: str) -> Iterator[TimedEvent]:
+def _observer_events_before_loss(data: ClusterData, departure: Departure, *kinds: str) -> Iterator[TimedEvent]:
     begin_us = max(departure.since_us, departure.time_us - LONGEST_TOKEN)
     observers = {report.writer for report in departure.reports}
     return (
         event
-        for event in timed_between(events_of(incident, *kinds), begin_us, departure.time_us)
+        for event in timed_between(events_of(data, *kinds), begin_us, departure.time_us)
         if event.writer in observers
     )
 

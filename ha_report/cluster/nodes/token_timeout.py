@@ -5,7 +5,7 @@ Sources: corosync.conf(5), and exec/totemconfig.c of corosync 2.3 and 3.1 for th
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.configuration import StackFacts
@@ -40,13 +40,13 @@ class TokenTimeout(NamedTuple):
         )
 
 
-def token_timeout(incident: Incident, node: str | None) -> TokenTimeout | None:
+def token_timeout(data: ClusterData, node: str | None) -> TokenTimeout | None:
     """Return the timeout in the file of a node, else in that of another one; None if no file sets it."""
-    for file in sorted(incident.facts, key=lambda file: file.node != node):
+    for file in sorted(data.facts, key=lambda file: file.node != node):
         if not isinstance(facts := file.facts, StackFacts):
             continue
         if facts.token_ms:
-            source, grows = facts.sources.get("token_ms", facts.source), len(corosync_node_list(incident)) > _TWO_NODES
+            source, grows = facts.sources.get("token_ms", facts.source), len(corosync_node_list(data)) > _TWO_NODES
             return TokenTimeout(f"token: {facts.token_ms}", facts.token_ms, source, grows=grows)
         if facts.deadtime_s:
             length_ms, source = facts.deadtime_s * 1000, facts.sources.get("deadtime_s", facts.source)
@@ -54,12 +54,12 @@ def token_timeout(incident: Incident, node: str | None) -> TokenTimeout | None:
     return None
 
 
-def token_timeout_at(incident: Incident, node: str | None, time_us: int | None) -> TokenTimeout | None:
+def token_timeout_at(data: ClusterData, node: str | None, time_us: int | None) -> TokenTimeout | None:
     """Return the configured timeout; None if corosync logged another one at that time, so that it was changed since."""
-    timeout = token_timeout(incident, node)
+    timeout = token_timeout(data, node)
     if timeout is None or time_us is None:
         return timeout
-    for line in between(events_of(incident, "token-lost"), time_us - TROUBLE_ONSET, time_us + TROUBLE_ONSET):
+    for line in between(events_of(data, "token-lost"), time_us - TROUBLE_ONSET, time_us + TROUBLE_ONSET):
         if match := TOKEN_AND_CONSENSUS.search(line.text):
             added_ms = int(match[1]) - timeout.length_ms
             if added_ms < 0 or (added_ms > 0 and not timeout.grows):

@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple, TypeVar
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.node_system import Setting, UnitSetting
 from ha_report.cluster.nodes.node_system import system_of
@@ -115,11 +115,11 @@ def unit_name(agent: str | None) -> str | None:
     return name if name.endswith(_UNIT_SUFFIXES) else f"{name}.service"
 
 
-@per_incident
-def unit_on(incident: Incident, node: str, name: str) -> Unit:
+@per_cluster
+def unit_on(data: ClusterData, node: str, name: str) -> Unit:
     """Return the settings of a unit on a node."""
-    unit = Unit(name, _properties_by_unit(incident, node).get(name, {}))
-    files = _lines_by_file(incident, node)
+    unit = Unit(name, _properties_by_unit(data, node).get(name, {}))
+    files = _lines_by_file(data, node)
     unit_files, drop_ins = unit.words("FragmentPath"), unit.words("DropInPaths")
     if not unit_files:  # systemd unloads a unit that is stopped, and sos then has only its files
         unit_files = [path for folder in _UNIT_FOLDERS if (path := f"{folder}/systemd/system/{name}") in files][:1]
@@ -129,37 +129,37 @@ def unit_on(incident: Incident, node: str, name: str) -> Unit:
     return unit._replace(lines=lines, is_whole=any(path in files for path in unit_files))
 
 
-@per_incident
-def _properties_by_unit(incident: Incident, node: str) -> dict[str, dict[str, list[Setting]]]:
+@per_cluster
+def _properties_by_unit(data: ClusterData, node: str) -> dict[str, dict[str, list[Setting]]]:
     by_unit: dict[str, dict[str, list[Setting]]] = defaultdict(dict)
-    for key, rows in grouped(system_of(incident, node).unit_properties, lambda row: row.name).items():
+    for key, rows in grouped(system_of(data, node).unit_properties, lambda row: row.name).items():
         unit, _, name = key.partition(" ")
         by_unit[unit][name] = _last_gathered(rows)
     return by_unit
 
 
-@per_incident
-def _lines_by_file(incident: Incident, node: str) -> dict[str, list[UnitSetting]]:
-    by_path = grouped(system_of(incident, node).unit_lines, lambda line: line.path)
+@per_cluster
+def _lines_by_file(data: ClusterData, node: str) -> dict[str, list[UnitSetting]]:
+    by_path = grouped(system_of(data, node).unit_lines, lambda line: line.path)
     return {path: _last_gathered(lines) for path, lines in by_path.items() if path}
 
 
-def with_unit_name(incident: Incident, node: str, message: str) -> str:
+def with_unit_name(data: ClusterData, node: str, message: str) -> str:
     """Add the unit's name to systemd's message about a job: older versions log only the description."""
     job = _JOB_MESSAGE.fullmatch(message)
-    units = _units_by_description(incident, node).get(job["description"], ()) if job else ()
+    units = _units_by_description(data, node).get(job["description"], ()) if job else ()
     if job is None or len(units) != 1:
         return message
     return f"{job['verb']} {min(units)} - {message[job.start('description') :]}"
 
 
-@per_incident
-def _units_by_description(incident: Incident, node: str) -> dict[str, set[str]]:
+@per_cluster
+def _units_by_description(data: ClusterData, node: str) -> dict[str, set[str]]:
     units: dict[str, set[str]] = defaultdict(set)
-    for unit, properties in _properties_by_unit(incident, node).items():
+    for unit, properties in _properties_by_unit(data, node).items():
         for row in properties.get("Description", ()):
             units[row.value].add(unit)
-    for line in system_of(incident, node).unit_lines:
+    for line in system_of(data, node).unit_lines:
         if line.name == "Description" and line.path and line.path.endswith(_UNIT_SUFFIXES):
             units[line.value].add(posixpath.basename(line.path))
     return units
@@ -180,11 +180,11 @@ def paths_in(setting: UnitSetting, *, also_optional: bool = False) -> list[str]:
     return [posixpath.normpath(path) for path in paths if path.startswith("/") and not {"%", "*"} & {*path}]
 
 
-def programs_of_unit(incident: Incident, agent: str | None) -> set[str]:
+def programs_of_unit(data: ClusterData, agent: str | None) -> set[str]:
     """Return the names under which the processes of a unit write to the journal, on any node."""
     if (name := unit_name(agent)) is None:
         return set()
-    units = [unit_on(incident, node, name) for node in {file.node for file in incident.facts if file.node}]
+    units = [unit_on(data, node, name) for node in {file.node for file in data.facts if file.node}]
     commands = (path for unit in units for line in unit.all("ExecStartPre", "ExecStart") for path in paths_in(line))
     return {
         *map(posixpath.basename, commands),

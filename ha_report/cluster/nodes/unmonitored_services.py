@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.model.core import RUNNING, Evidence, Source, base_name
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
@@ -32,34 +32,34 @@ class DeadService(NamedTuple):
     evidence: tuple[Evidence, ...]
 
 
-def dead_services(incident: Incident) -> Iterator[DeadService]:
+def dead_services(data: ClusterData) -> Iterator[DeadService]:
     """Yield the unmanaged resources that are shown as started on a node where their unit or program is not running."""
-    for state in incident.resources:
+    for state in data.resources:
         if state.managed is not False or state.role not in RUNNING or state.node is None:
             continue
-        agent = agent_of(incident, state.id, state.agent)
+        agent = agent_of(data, state.id, state.agent)
         unit = unit_name(agent)
-        if unit and (active := unit_on(incident, state.node, unit).get_property("ActiveState")):
+        if unit and (active := unit_on(data, state.node, unit).get_property("ActiveState")):
             if active.value in ("inactive", "failed"):
-                yield DeadService(base_name(state.id), state.node, (incident.quotes.evidence(active.source),))
+                yield DeadService(base_name(state.id), state.node, (data.quotes.evidence(active.source),))
             continue
         kind = agent_type(agent)
         if kind is None or not (program := _PROGRAMS.get(kind)):
             continue
-        lines = _process_list_lines(incident, state.node)
+        lines = _process_list_lines(data, state.node)
         if lines and not any(re.search(rf"(?<![\w-])(?:{program})(?![\w-])", line.text) for line in lines):
             yield DeadService(base_name(state.id), state.node, tuple(lines[:1]))
 
 
-def _process_list_lines(incident: Incident, node: str) -> list[Evidence]:
+def _process_list_lines(data: ClusterData, node: str) -> list[Evidence]:
     """Return the list of processes of a node, its header first; nothing if no file has it."""
-    for entry in incident.inputs:
+    for entry in data.inputs:
         if (
             entry.is_whole
             and entry.path.endswith(_PROCESS_LIST_FILE)
             and (entry.node == node or entry.path.endswith(f"{node}{_PROCESS_LIST_FILE}"))
         ):
-            lines = incident.quotes.around(Source(entry.path, 1), 0, _MAX_LINES)
+            lines = data.quotes.around(Source(entry.path, 1), 0, _MAX_LINES)
             header = next((number for number, line in enumerate(lines) if _PS_HEADER.match(line.text)), None)
             if header is not None:
                 return list(lines[header:])

@@ -6,7 +6,7 @@ Source: is_clean_exit_lsb() in exit-status.c of systemd.
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of
 from ha_report.cluster.event_lookups import END_OF_TIME, results_of, time_or_end
 from ha_report.cluster.model.core import Event, Evidence, OcfRc, Source, base_name
@@ -38,30 +38,30 @@ class UnnoticedFailedStart(NamedTuple):
         return time_us >= self.since_us - ROUNDING
 
 
-@per_incident
-def unnoticed_failed_starts(incident: Incident) -> dict[tuple[str, str], UnnoticedFailedStart]:
+@per_cluster
+def unnoticed_failed_starts(data: ClusterData) -> dict[tuple[str, str], UnnoticedFailedStart]:
     """Return such starts by resource and node, for the resources that the last status shows as running."""
-    states = next((snapshot.resources for snapshot in reversed(incident.snapshots) if snapshot.resources), [])
+    states = next((snapshot.resources for snapshot in reversed(data.snapshots) if snapshot.resources), [])
     starts = (
-        _failed_start(incident, base_name(state.id), state.node, unit_on(incident, state.node, unit))
+        _failed_start(data, base_name(state.id), state.node, unit_on(data, state.node, unit))
         for state in states
         if state.runs and state.node and (unit := unit_name(state.agent))
     )
     return {(start.resource, start.node): start for start in starts if start}
 
 
-def _failed_start(incident: Incident, resource: str, node: str, unit: Unit) -> UnnoticedFailedStart | None:
+def _failed_start(data: ClusterData, resource: str, node: str, unit: Unit) -> UnnoticedFailedStart | None:
     """Return the failed start of a unit that should have forked a daemon; a oneshot unit needs no process."""
     command, state = unit.get_property("ExecStart"), unit.get_property("SubState")
     if not command or not state or state.value != "exited" or unit.words("Type") != ["forking"]:
         return None
     if not (failed := _FAILED_COMMAND.search(command.value)):
         return None
-    starts = _successful_starts(incident, resource, node)
-    gathered_us = next((file.time_us for file in incident.facts if file.file == state.source.file), None)
+    starts = _successful_starts(data, resource, node)
+    gathered_us = next((file.time_us for file in data.facts if file.file == state.source.file), None)
     if starts and time_or_end(starts[0]) - ROUNDING > (gathered_us or END_OF_TIME):
         return None  # the properties describe an earlier start
-    since_us, output = _first_time_and_output(incident, resource, node, unit.name, starts)
+    since_us, output = _first_time_and_output(data, resource, node, unit.name, starts)
     return UnnoticedFailedStart(
         resource,
         node,
@@ -73,46 +73,46 @@ def _failed_start(incident: Incident, resource: str, node: str, unit: Unit) -> U
     )
 
 
-def _successful_starts(incident: Incident, resource: str, node: str) -> list[Event]:
+def _successful_starts(data: ClusterData, resource: str, node: str) -> list[Event]:
     """Return the starts that the cluster logged as successful, the latest first; each log has its own copy."""
     starts = (
         event
-        for event in results_of(incident, resource)
+        for event in results_of(data, resource)
         if event.time_us and (event.node, event.operation, event.rc) == (node, "start", OcfRc.OK)
     )
     return sorted(starts, key=time_or_end, reverse=True)[:_MAX_COMPARED_STARTS]
 
 
 def _first_time_and_output(
-    incident: Incident, resource: str, node: str, unit: str, starts: list[Event]
+    data: ClusterData, resource: str, node: str, unit: str, starts: list[Event]
 ) -> tuple[int | None, tuple[Evidence, ...]]:
     """Return since when the starts have logged the same error as the last one, and the output of the last one."""
     if not starts:
         return None, ()
     copies = (start for start in starts if time_or_end(starts[0]) - time_or_end(start) <= ROUNDING)
-    first = max(copies, key=lambda start: len(_output_of(incident, resource, node, unit, start)))
-    output = _output_of(incident, resource, node, unit, first)
-    messages = _messages(incident, output)
+    first = max(copies, key=lambda start: len(_output_of(data, resource, node, unit, start)))
+    output = _output_of(data, resource, node, unit, first)
+    messages = _messages(data, output)
     if any(map(is_complaint, messages)):
         for start in [start for start in starts if start.file == first.file]:
-            if _messages(incident, _output_of(incident, resource, node, unit, start)) != messages:
+            if _messages(data, _output_of(data, resource, node, unit, start)) != messages:
                 break
             first = start
     return first.time_us, output
 
 
-def _output_of(incident: Incident, resource: str, node: str, unit: str, start: Event) -> tuple[Evidence, ...]:
+def _output_of(data: ClusterData, resource: str, node: str, unit: str, start: Event) -> tuple[Evidence, ...]:
     """Return what a unit's programs logged between systemd's "Starting" and the result of a start."""
-    programs = {unit.removesuffix(".service"), *programs_of_unit(incident, agent_of(incident, resource))}
+    programs = {unit.removesuffix(".service"), *programs_of_unit(data, agent_of(data, resource))}
     output: list[Evidence] = []
-    for line in reversed(incident.quotes.around(Source(start.file, start.line), _LINES_BEFORE_RESULT, 0)):
-        fields = incident.fields_of(line.text)
+    for line in reversed(data.quotes.around(Source(start.file, start.line), _LINES_BEFORE_RESULT, 0)):
+        fields = data.fields_of(line.text)
         if fields.program in programs:
             output.append(line)
-        elif with_unit_name(incident, node, fields.message).startswith(f"Starting {unit}"):
+        elif with_unit_name(data, node, fields.message).startswith(f"Starting {unit}"):
             return tuple(reversed(output))
     return ()
 
 
-def _messages(incident: Incident, lines: tuple[Evidence, ...]) -> list[str]:
-    return [without_varying_numbers(incident.fields_of(line.text).message) for line in lines]
+def _messages(data: ClusterData, lines: tuple[Evidence, ...]) -> list[str]:
+    return [without_varying_numbers(data.fields_of(line.text).message) for line in lines]

@@ -2,7 +2,7 @@
 
 import re
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_about, timed_between
 from ha_report.cluster.model.core import Evidence, FailedOperation, Source, base_name
 from ha_report.cluster.time_tolerances import LOG_LAG, UNKNOWN_TIMEOUT
@@ -13,10 +13,10 @@ _LEVEL_PREFIX = lazy_compile(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)
 _RUN_EVENTS = ("operation-started", "operation-requested", "operation-result")
 
 
-def begin_of_run(incident: Incident, operation: FailedOperation, end_us: int) -> int | None:
+def begin_of_run(data: ClusterData, operation: FailedOperation, end_us: int) -> int | None:
     """Return when the run that ended at `end_us` began; None if the last logged request already has an earlier result."""
     events = timed_between(
-        events_about(incident, [base_name(operation.resource)], *_RUN_EVENTS), end_us - UNKNOWN_TIMEOUT, end_us
+        events_about(data, [base_name(operation.resource)], *_RUN_EVENTS), end_us - UNKNOWN_TIMEOUT, end_us
     )
     for event in reversed(events):
         if event.operation != operation.operation or operation.node not in (event.node, event.writer):
@@ -28,11 +28,11 @@ def begin_of_run(incident: Incident, operation: FailedOperation, end_us: int) ->
     return None
 
 
-def agent_lines_before_result(incident: Incident, resource: str, result: Source) -> tuple[Evidence, ...]:
+def agent_lines_before_result(data: ClusterData, resource: str, result: Source) -> tuple[Evidence, ...]:
     """Return what the agent of `resource` logged before the line with the result, each text once, in order."""
     written_by_agent = re.compile(rf"\({re.escape(resource)}\)\[\d+\]: ")
     by_message: dict[str, Evidence] = {}
-    for line in incident.quotes.around(result, _LINES_BEFORE, 0):
+    for line in data.quotes.around(result, _LINES_BEFORE, 0):
         if resource in line.text and written_by_agent.search(line.text) and (message := agent_line_message(line)):
             by_message.pop(message, None)
             by_message[message] = line

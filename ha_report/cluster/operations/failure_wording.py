@@ -1,6 +1,6 @@
 """Phrases that describe a failure: what failed, the agent's reason, and its return code."""
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.operations.failed_and_healthy_periods import new_lines_of_agent
 from ha_report.cluster.operations.folded_failures import agent_message
@@ -51,12 +51,12 @@ def failure_predicate(failure: Failure) -> str:
     return _FAILED_CLAUSES.get(failure.operation) or Phrase("failed its {operation}", operation=failure.operation)
 
 
-def reported_reason(incident: Incident, failure: Failure) -> str | None:
+def reported_reason(data: ClusterData, failure: Failure) -> str | None:
     """Return the agent's exit reason, else what it logged, else what its programs printed.
 
     An exit reason that only says that the service failed gives way to an error that was logged before.
     """
-    lines = new_lines_of_agent(incident, failure)
+    lines = new_lines_of_agent(data, failure)
     # The state of a unit, which the executor gives as the reason.
     is_unit_state = failure.reason in (
         "failed",

@@ -6,7 +6,7 @@ Source: lib/pengine/unpack.c of Pacemaker, which gives pe_fence_node() the reaso
 from bisect import bisect_right
 from operator import itemgetter
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, base_name
@@ -18,34 +18,34 @@ _FAILED_THERE = " failed there"
 _ANY_RESOURCE = "resource failure"  # the reason in Pacemaker before 1.1.17, which names no resource
 
 
-def decision_to_fence(incident: Incident, failure: Failure) -> Event | None:
+def decision_to_fence(data: ClusterData, failure: Failure) -> Event | None:
     """Return the scheduler's line that the node will be fenced because of this failure."""
     if failure.node is None or failure.time_us is None:
         return None
-    return next(iter(events_since(_decisions_by_failure(incident).get(failure, []), failure.time_us)), None)
+    return next(iter(events_since(_decisions_by_failure(data).get(failure, []), failure.time_us)), None)
 
 
-@per_incident
-def _decisions_by_failure(incident: Incident) -> dict[Failure | None, list[Event]]:
+@per_cluster
+def _decisions_by_failure(data: ClusterData) -> dict[Failure | None, list[Event]]:
     """Return the decisions to fence by the failure that each names, in order of time."""
     return grouped(
-        events_of(incident, "fencing-scheduled", "fencing-planned"), lambda decision: blamed_failure(incident, decision)
+        events_of(data, "fencing-scheduled", "fencing-planned"), lambda decision: blamed_failure(data, decision)
     )
 
 
-@per_incident
-def _failed_runs(incident: Incident, node: str | None, resource: str | None) -> list[tuple[int, Failure]]:
+@per_cluster
+def _failed_runs(data: ClusterData, node: str | None, resource: str | None) -> list[tuple[int, Failure]]:
     """Return each time that `resource` (None: any resource) failed on a node.
 
     Among simultaneous failures, the one to blame sorts last: a stop, or else the failure that began first.
     """
-    candidates = failures(incident) if resource is None else failures_at(incident, resource, node)
+    candidates = failures(data) if resource is None else failures_at(data, resource, node)
     timed = (failure for failure in reversed(candidates) if failure.node == node and failure.time_us is not None)
     runs = ((microseconds(run.time), failure) for failure in timed for run in failure.operations if run.time)
     return sorted(runs, key=lambda run: (run[0], run[1].operation == "stop"))
 
 
-def blamed_failure(incident: Incident, decision: Event) -> Failure | None:
+def blamed_failure(data: ClusterData, decision: Event) -> Failure | None:
     """Return the failure that a decision to fence names.
 
     The last matching failure before the decision counts, as a failed monitor may be followed by a failed stop.
@@ -54,6 +54,6 @@ def blamed_failure(incident: Incident, decision: Event) -> Failure | None:
     if time_us is None or not (reason.endswith(_FAILED_THERE) or reason.startswith(_ANY_RESOURCE)):
         return None
     name = base_name(reason.removesuffix(_FAILED_THERE)) if reason.endswith(_FAILED_THERE) else None
-    candidates = _failed_runs(incident, decision.node, name)
+    candidates = _failed_runs(data, decision.node, name)
     index = bisect_right(candidates, time_us + SECOND, key=itemgetter(0))
     return candidates[index - 1][1] if index else None

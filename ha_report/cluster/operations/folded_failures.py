@@ -7,7 +7,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator
 from itertools import filterfalse
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, known_nodes, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes, results_of
 from ha_report.cluster.grouping import grouped, in_runs
@@ -66,28 +66,28 @@ _PATH = lazy_compile(r"(?<!\S)/[\w./-]*[\w-]")
 _OUTPUT_LAG_US = 10_000  # microseconds: the controller logs the output right after the result
 
 
-@per_incident
-def failures(incident: Incident) -> tuple[Failure, ...]:
+@per_cluster
+def failures(data: ClusterData) -> tuple[Failure, ...]:
     """Return the failures, repeats folded, in order of the first time, those without a time last."""
-    operations = (*filterfalse(_was_interrupted, incident.failed_operations), *inferred_failed_operations(incident))
-    nodes = {event.node for event in events_of(incident, "node-state", "remote-node-lost")} | set(known_nodes(incident))
-    nodes |= {state.node for state in incident.resources}  # a status does not list a guest node that is down
+    operations = (*filterfalse(_was_interrupted, data.failed_operations), *inferred_failed_operations(data))
+    nodes = {event.node for event in events_of(data, "node-state", "remote-node-lost")} | set(known_nodes(data))
+    nodes |= {state.node for state in data.resources}  # a status does not list a guest node that is down
     folded = [
         Failure(
             tuple(run),
-            agent_of(incident, run[0].resource, run[0].agent),
+            agent_of(data, run[0].resource, run[0].agent),
             run[0].resource in nodes,
-            has_result(incident, run[0]),
+            has_result(data, run[0]),
         )
         for equal in grouped(operations, _outcome_key).values()
-        for run in in_runs(equal, lambda run, operation: not are_apart(incident, run[-1], operation))
+        for run in in_runs(equal, lambda run, operation: not are_apart(data, run[-1], operation))
     ]
     return tuple(sorted(folded, key=lambda failure: (_begin_us(failure), failure.resource)))
 
 
-def failures_between(incident: Incident, begin_us: int, end_us: int) -> tuple[Failure, ...]:
+def failures_between(data: ClusterData, begin_us: int, end_us: int) -> tuple[Failure, ...]:
     """Return the failures that began from `begin_us` to `end_us`."""
-    all_failures = failures(incident)
+    all_failures = failures(data)
     return all_failures[
         bisect_left(all_failures, begin_us, key=_begin_us) : bisect_right(all_failures, end_us, key=_begin_us)
     ]
@@ -97,24 +97,24 @@ def _begin_us(failure: Failure) -> int:
     return END_OF_TIME if failure.time_us is None else failure.time_us
 
 
-def failures_of_resource(incident: Incident, resource: str) -> list[Failure]:
+def failures_of_resource(data: ClusterData, resource: str) -> list[Failure]:
     """Return the failures of a resource on all nodes, in their order."""
-    return _failures_by_resource(incident).get(resource, [])
+    return _failures_by_resource(data).get(resource, [])
 
 
-@per_incident
-def _failures_by_resource(incident: Incident) -> dict[str, list[Failure]]:
-    return grouped(failures(incident), lambda failure: failure.resource)
+@per_cluster
+def _failures_by_resource(data: ClusterData) -> dict[str, list[Failure]]:
+    return grouped(failures(data), lambda failure: failure.resource)
 
 
-def failures_at(incident: Incident, resource: str, node: str | None) -> list[Failure]:
+def failures_at(data: ClusterData, resource: str, node: str | None) -> list[Failure]:
     """Return the failures of a resource on a node, in their order."""
-    return _failures_by_resource_and_node(incident).get((resource, node), [])
+    return _failures_by_resource_and_node(data).get((resource, node), [])
 
 
-@per_incident
-def _failures_by_resource_and_node(incident: Incident) -> dict[tuple[str, str | None], list[Failure]]:
-    return grouped(failures(incident), lambda failure: (failure.resource, failure.node))
+@per_cluster
+def _failures_by_resource_and_node(data: ClusterData) -> dict[tuple[str, str | None], list[Failure]]:
+    return grouped(failures(data), lambda failure: (failure.resource, failure.node))
 
 
 def _was_interrupted(operation: FailedOperation) -> bool:
@@ -133,19 +133,19 @@ def _outcome_key(operation: FailedOperation) -> tuple[object, ...]:
     return base_name(operation.resource), operation.node, operation.operation, operation.interval_ms, result
 
 
-@per_incident
-def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+@per_cluster
+def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
     """Return what the agent logged in the first failed run, each text once, in order."""
     if failure.time_us is None:
-        return _agent_lines_by_position(incident, failure) or _pasted_agent_lines(incident, failure)
+        return _agent_lines_by_position(data, failure) or _pasted_agent_lines(data, failure)
     look_back_us = OUTPUT_BEFORE_TIMEOUT if failure.timed_out else OUTPUT_BEFORE_RESULT
     begin = failure.time_us - look_back_us
     if failure.timed_out:
-        began = begin_of_run(incident, failure.first, failure.time_us)
+        began = begin_of_run(data, failure.first, failure.time_us)
         if began is not None:
             begin = began - SECOND  # the agent's times have no fraction
     kinds = (*_AGENT_KINDS, *_FENCE_DEVICE_KINDS) if failure.is_fence_device else _AGENT_KINDS
-    lines = map(_with_printed_level, between(events_of(incident, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
+    lines = map(_with_printed_level, between(events_of(data, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
     near = [event for event in lines if not _is_noise(event)]
     events = [event for event in near if _may_belong_to(event, failure)]
     events += _lines_on_same_path(near, events, failure)
@@ -156,67 +156,67 @@ def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     for event in ordered:
         by_message.setdefault(agent_message(event), event)
     distinct = tuple(sorted(by_message.values(), key=lambda event: (event.file, event.line)))
-    return distinct or _pasted_agent_lines(incident, failure)
+    return distinct or _pasted_agent_lines(data, failure)
 
 
-def _pasted_agent_lines(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+def _pasted_agent_lines(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
     """Return the agent's pasted lines about this operation, for a run that has no lines of its own.
 
     People paste a status and some lines of the log, which are often of another attempt.
     """
-    failed_us, events = failure.time_us, _pasted_by_resource(incident).get(failure.resource, [])
-    if failed_us is not None and is_result_logged(incident, failure):
+    failed_us, events = failure.time_us, _pasted_by_resource(data).get(failure.resource, [])
+    if failed_us is not None and is_result_logged(data, failure):
         events = [
             *between(events, failed_us - OUTPUT_BEFORE_TIMEOUT, failed_us + OUTPUT_AFTER_RESULT),
             *between(events, END_OF_TIME, END_OF_TIME),
         ]
     matching = tuple(event for event in events if _may_belong_to(event, failure))
-    return matching or _output_under_other_name(incident, failure)
+    return matching or _output_under_other_name(data, failure)
 
 
-@per_incident
-def _pasted_by_resource(incident: Incident) -> dict[str, list[Event]]:
-    named = (event for event in events_of(incident, *_AGENT_KINDS) if event.resource)
-    return grouped(_only_pasted(incident, named), lambda event: event.base_resource)
+@per_cluster
+def _pasted_by_resource(data: ClusterData) -> dict[str, list[Event]]:
+    named = (event for event in events_of(data, *_AGENT_KINDS) if event.resource)
+    return grouped(_only_pasted(data, named), lambda event: event.base_resource)
 
 
-def _only_pasted(incident: Incident, lines: Iterable[Event]) -> list[Event]:
-    pasted = (_with_printed_level(event) for event in lines if event.file not in incident.gathered)
+def _only_pasted(data: ClusterData, lines: Iterable[Event]) -> list[Event]:
+    pasted = (_with_printed_level(event) for event in lines if event.file not in data.gathered)
     return [event for event in pasted if not _is_noise(event)]
 
 
-def is_result_logged(incident: Incident, failure: Failure) -> bool:
+def is_result_logged(data: ClusterData, failure: Failure) -> bool:
     """Say whether a log has the result of the operation; a status has only its start time, often in another zone."""
     failed_us = failure.time_us
     if failed_us is None:
         return False
     span = failed_us - OUTPUT_AFTER_RESULT, failed_us + OUTPUT_AFTER_RESULT
-    results = between(results_of(incident, failure.resource), *span)
+    results = between(results_of(data, failure.resource), *span)
     return any(event.program and Source(event.file, event.line) in failure.sources for event in results)
 
 
-def _agent_lines_by_position(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+def _agent_lines_by_position(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
     """For a failure without a time, return the agent's lines at or just above the lines that report it."""
     sources = failure.sources
     last_lines = dict(sorted(sources))  # the last line in each file
     before = tuple(
         event
-        for event in map(_with_printed_level, events_of(incident, *_AGENT_KINDS))
+        for event in map(_with_printed_level, events_of(data, *_AGENT_KINDS))
         if event.file in last_lines
         and (Source(event.file, event.line) in sources or 0 <= last_lines[event.file] - event.line <= _LINES_BEFORE)
         and _may_belong_to(event, failure)
         and not _is_noise(event)
     )
-    return (*before, *_manual_run_output(incident, last_lines))
+    return (*before, *_manual_run_output(data, last_lines))
 
 
-def _manual_run_output(incident: Incident, last_lines: dict[str, int]) -> Iterator[Event]:
+def _manual_run_output(data: ClusterData, last_lines: dict[str, int]) -> Iterator[Event]:
     """Yield what an agent printed below the result of an operation that was run by hand, up to the next result or prompt."""
-    results = [event for event in events_of(incident, "operation-result") if event.line == last_lines.get(event.file)]
+    results = [event for event in events_of(data, "operation-result") if event.line == last_lines.get(event.file)]
     for result in results:
         if _MANUAL_RUN_RESULT.search(result.text) is None:
             continue
-        for line in incident.quotes.around(Source(result.file, result.line), 0, _LINES_BEFORE)[1:]:
+        for line in data.quotes.around(Source(result.file, result.line), 0, _LINES_BEFORE)[1:]:
             if _END_OF_OUTPUT.search(line.text):
                 break
             if event := _event_from_output(result, _PRINTED_PREFIX.sub("", line.text), line.line):
@@ -281,13 +281,13 @@ def agent_message(event: Event) -> str:
     return without_harmless_errors(_TIMESTAMP.sub("", join_escaped_lines(event.reason or event.value or event.text)))
 
 
-def result_lines(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
+def result_lines(data: ClusterData, failure: Failure) -> tuple[Evidence, ...]:
     """Return the line that proves the failure best: the result in the node's own log, if it is there."""
     sources = sources_of(failure)[:12]
-    for line in map(incident.quotes.evidence, sources):
+    for line in map(data.quotes.evidence, sources):
         if _is_result_line(line.text, failure):
             return (line,)
-    return quotes(incident, sources)[:1]
+    return quotes(data, sources)[:1]
 
 
 def sources_of(failure: Failure) -> list[Source]:
@@ -307,7 +307,7 @@ def agent_answered(failure: Failure) -> bool:
     return failure.first.status in (COMPLETE, None)
 
 
-def is_harmless_probe_failure(incident: Incident, failure: Failure) -> bool:
+def is_harmless_probe_failure(data: ClusterData, failure: Failure) -> bool:
     """Say whether a probe found no program on a node, while the resource runs on another.
 
     That is normal where nodes have different tasks.
@@ -317,7 +317,7 @@ def is_harmless_probe_failure(incident: Incident, failure: Failure) -> bool:
     )
     if not is_not_installed:
         return False
-    instances = states_of(incident, failure.resource)
+    instances = states_of(data, failure.resource)
     running_nodes = {
         instance.node for instance in instances if instance.role in RUNNING and instance.node and not instance.failed
     }
@@ -345,20 +345,20 @@ def _lines_on_same_path(near: list[Event], run_lines: list[Event], failure: Fail
     ]  # fmt: skip
 
 
-def _output_under_other_name(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+def _output_under_other_name(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
     """Return output that was logged together with the result, but for a resource that has no results.
 
     People rename resources in what they paste, and miss a line.
     """
     failed_us = failure.time_us
     output = (
-        () if failed_us is None else between(events_of(incident, "agent-output"), failed_us, failed_us + _OUTPUT_LAG_US)
+        () if failed_us is None else between(events_of(data, "agent-output"), failed_us, failed_us + _OUTPUT_LAG_US)
     )
     near = [
         event
-        for event in _only_pasted(incident, output)
+        for event in _only_pasted(data, output)
         if event.kind == "agent-output" and event.resource and event.operation == failure.operation
         and failure.node in (event.node, event.writer) and base_name(event.resource) != failure.resource
-        and not results_of(incident, base_name(event.resource))
+        and not results_of(data, base_name(event.resource))
     ]  # fmt: skip
     return tuple(near) if len({event.resource for event in near}) == 1 else ()

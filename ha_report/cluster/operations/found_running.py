@@ -7,7 +7,7 @@ Sources: Pacemaker Explained, on probes and multiple-active; `abort_transition_g
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, parents_of
 from ha_report.cluster.event_lookups import between, events_of, file_rank, results_of
 from ha_report.cluster.model.core import Event, OcfRc, base_name
@@ -34,17 +34,17 @@ class FoundRunning(NamedTuple):
     is_on_several_nodes: bool  # several nodes had it running, though it may run on one only and was never started
 
 
-def found_running(incident: Incident) -> Iterator[FoundRunning]:
+def found_running(data: ClusterData) -> Iterator[FoundRunning]:
     """Yield the resources found running that were newly configured or active on several nodes.
 
     Yields nothing if a partition or a dead daemon may be the explanation.
     """
-    if partitions(incident) or separated_nodes(incident) is not None or daemon_deaths(incident):
+    if partitions(data) or separated_nodes(data) is not None or daemon_deaths(data):
         return
-    names = dict.fromkeys(base_name(event.resource) for event in events_of(incident, "probe-found", "operation-result")
+    names = dict.fromkeys(base_name(event.resource) for event in events_of(data, "probe-found", "operation-result")
                           if event.resource and _is_probe_finding_it_active(event))  # fmt: skip
     for name in names:
-        candidate = _found_by_probes(incident, name)
+        candidate = _found_by_probes(data, name)
         if candidate is not None and (
             candidate.creation_event is not None
             or candidate.active_twice_event is not None
@@ -57,27 +57,27 @@ def _is_probe_finding_it_active(event: Event) -> bool:
     return event.operation == "monitor" and event.interval_ms == 0 and event.rc in _RUNNING_RCS
 
 
-def _found_by_probes(incident: Incident, name: str) -> FoundRunning | None:
+def _found_by_probes(data: ClusterData, name: str) -> FoundRunning | None:
     probes: dict[str, Event] = {}
     starts: dict[str, Event] = {}
-    for event in sorted(results_of(incident, name), key=lambda event: (untimed_first(event), file_rank(event.file))):
+    for event in sorted(results_of(data, name), key=lambda event: (untimed_first(event), file_rank(event.file))):
         if event.node is None:
             continue
         if event.operation in ("start", "promote", "migrate_from") and event.rc == OcfRc.OK:
             starts[event.node] = event
-        elif _is_probe_finding_it_active(event) and not _was_started(incident, event, starts.get(event.node)):
+        elif _is_probe_finding_it_active(event) and not _was_started(data, event, starts.get(event.node)):
             probes.setdefault(event.node, event)
     if not probes:
         return None
     first, last = next(iter(probes.values())), [*probes.values()][-1]
     was_started_before = any(untimed_first(start) < untimed_first(first) for start in starts.values())
     has_other_nodes = len(probes) > 1 or bool(starts.keys() - probes.keys())
-    is_uncloned = clone_of(incident, name) == name
+    is_uncloned = clone_of(data, name) == name
     creation_event = active_twice_event = None
     if not was_started_before and first.time_us is not None:
-        creation_event = _creation_event(incident, name, first.time_us)
+        creation_event = _creation_event(data, name, first.time_us)
     if has_other_nodes and is_uncloned and last.time_us is not None:
-        active_twice_event = _active_twice_event(incident, name, last.time_us)
+        active_twice_event = _active_twice_event(data, name, last.time_us)
     return FoundRunning(
         resource=name,
         nodes=list(probes),
@@ -88,28 +88,28 @@ def _found_by_probes(incident: Incident, name: str) -> FoundRunning | None:
     )
 
 
-def _was_started(incident: Incident, probe: Event, start: Event | None) -> bool:
+def _was_started(data: ClusterData, probe: Event, start: Event | None) -> bool:
     """Say whether the cluster had started the resource on that node since the node's cluster last started."""
     if start is None:
         return False
     if probe.time_us is None:
         return True
-    stack_starts = between(events_of(incident, "stack-started"), untimed_first(start), probe.time_us)
+    stack_starts = between(events_of(data, "stack-started"), untimed_first(start), probe.time_us)
     return not any(event.writer == probe.node for event in stack_starts)
 
 
-def _creation_event(incident: Incident, name: str, time_us: int) -> Event | None:
+def _creation_event(data: ClusterData, name: str, time_us: int) -> Event | None:
     """Return the line that shows that the resource, its group or clone had just been configured."""
-    names = {name, *(resource.id for resource in parents_of(incident, name))}
-    for event in between(events_of(incident, "transition-aborted"), time_us - PROBE_AND_DECISION, time_us):
+    names = {name, *(resource.id for resource in parents_of(data, name))}
+    for event in between(events_of(data, "transition-aborted"), time_us - PROBE_AND_DECISION, time_us):
         match = _CREATED.search(event.reason_text)
         if match is not None and match[1] in names:
             return event
     return None
 
 
-def _active_twice_event(incident: Incident, name: str, time_us: int) -> Event | None:
-    near = between(events_of(incident, "active-twice"), time_us - SECOND, time_us + PROBE_AND_DECISION)
+def _active_twice_event(data: ClusterData, name: str, time_us: int) -> Event | None:
+    near = between(events_of(data, "active-twice"), time_us - SECOND, time_us + PROBE_AND_DECISION)
     return next(
         (event for event in near if event.resource and base_name(event.resource.rpartition(":")[2]) == name), None
     )

@@ -7,7 +7,7 @@ The scripts in /etc/ha.d/resource.d name the resource after the script and its a
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
@@ -47,30 +47,30 @@ def _log_order(event: Event) -> tuple[int, str, int]:
     return untimed_first(event), event.file, event.line
 
 
-def failed_scripts(incident: Incident) -> list[FailedScript]:
+def failed_scripts(data: ClusterData) -> list[FailedScript]:
     """Return the resource scripts that failed, in order of time."""
-    lines = [event for event in events_of(incident, "agent-error") if is_from_haresources_script(event)]
+    lines = [event for event in events_of(data, "agent-error") if is_from_haresources_script(event)]
     results = events_of(
-        incident, "resource-script-failed", "resource-script-not-compliant", "resources-given-up", "stop-failed"
+        data, "resource-script-failed", "resource-script-not-compliant", "resources-given-up", "stop-failed"
     )
     by_line = {(result.file, result.line): result for result in results}
     # Errors just before the result of a script may have been copied without their program.
-    lines += (event for event in events_of(incident, "daemon-warning") if results and event.program is None)
+    lines += (event for event in events_of(data, "daemon-warning") if results and event.program is None)
     ordered = sorted([*lines, *results], key=_log_order)
     scripts = grouped(ordered, lambda event: (_script_of(event, by_line), event.writer))
     return [
-        _build_failed_script(incident, name, node, run)
+        _build_failed_script(data, name, node, run)
         for (name, node), events in scripts.items()
         if name is not None
         for run in in_runs(events, lambda run, event: follows_within(run[-1], event, ONE_AGENT_RUN))
     ]
 
 
-def is_started_again(incident: Incident, failed: FailedScript) -> bool:
+def is_started_again(data: ClusterData, failed: FailedScript) -> bool:
     """Say whether a script was asked to start on its node after it had failed, and not to stop since."""
     requests = [
         event
-        for event in events_of(incident, "resource-script")
+        for event in events_of(data, "resource-script")
         if event.writer == failed.node
         and event.operation in ("start", "stop")
         and event.value_text.partition(" ")[0] == failed.name
@@ -95,19 +95,19 @@ def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | Non
     return event.value_text.rpartition("/")[2] or None
 
 
-def _requested_operation(incident: Incident, name: str, results: tuple[Event, ...]) -> str | None:
+def _requested_operation(data: ClusterData, name: str, results: tuple[Event, ...]) -> str | None:
     """Return what the script was last asked to do before its first result."""
     first = next((event for event in results if event.kind == "resource-script-failed"), None)
     requests = [
         event
-        for event in events_of(incident, "resource-script")
+        for event in events_of(data, "resource-script")
         if first is not None and event.file == first.file and event.line < first.line
         and event.value_text.partition(" ")[0] == name
     ]  # fmt: skip
     return requests[-1].operation if requests else None
 
 
-def _build_failed_script(incident: Incident, name: str, node: str | None, run: list[Event]) -> FailedScript:
+def _build_failed_script(data: ClusterData, name: str, node: str | None, run: list[Event]) -> FailedScript:
     complaints = tuple(event for event in run if event.kind in ("agent-error", "daemon-warning"))
     results = tuple(event for event in run if event not in complaints)
     return FailedScript(
@@ -116,7 +116,7 @@ def _build_failed_script(incident: Incident, name: str, node: str | None, run: l
         node=node,
         complaints=complaints,
         results=results,
-        operation=_requested_operation(incident, name, results),
+        operation=_requested_operation(data, name, results),
     )
 
 

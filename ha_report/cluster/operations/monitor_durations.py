@@ -1,7 +1,7 @@
 """Finds how long monitors ran.  A slow one reports an outage later than its interval suggests."""
 
 from ha_report.cluster.changes.earlier_settings import resource_at
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.config.service_names import VENDOR_AGENTS
 from ha_report.cluster.event_lookups import TimeIndex, events_about
@@ -11,38 +11,38 @@ from ha_report.cluster.time_tolerances import LOG_LAG, LONGEST_OPERATION, MONITO
 from ha_report.times import MILLISECOND, microseconds
 
 
-def monitor_delay_us(incident: Incident, resource: str, node: str, good_us: int | None, failed_us: int) -> int:
+def monitor_delay_us(data: ClusterData, resource: str, node: str, good_us: int | None, failed_us: int) -> int:
     """Return the time to allow for a failed monitor, and for the good one before it.
 
     The monitor whose success was logged at `good_us` shows how long a run usually takes.
     """
-    usual_us = _good_runs(incident, resource).get((node, good_us), 0)
-    if any(run.status == TIMED_OUT for run in _failed_at(incident, resource, node, failed_us)):
-        return max(MONITOR_RUN, usual_us) + _timeout_us(incident, resource, failed_us)
-    run_us = failed_run_us(incident, resource, node, failed_us)
+    usual_us = _good_runs(data, resource).get((node, good_us), 0)
+    if any(run.status == TIMED_OUT for run in _failed_at(data, resource, node, failed_us)):
+        return max(MONITOR_RUN, usual_us) + _timeout_us(data, resource, failed_us)
+    run_us = failed_run_us(data, resource, node, failed_us)
     least_us = MONITOR_RUN
-    if _is_vendors(incident, resource):
+    if _is_vendors(data, resource):
         least_us += VENDOR_MONITOR_RUN + run_us
     return max(least_us, usual_us + max(run_us, usual_us))
 
 
-def failed_run_us(incident: Incident, resource: str, node: str | None, failed_us: int) -> int:
+def failed_run_us(data: ClusterData, resource: str, node: str | None, failed_us: int) -> int:
     """Return how long a failed monitor ran; 0 if neither Pacemaker nor its agent recorded that."""
-    if _is_vendors(incident, resource):
+    if _is_vendors(data, resource):
         from ha_report.vendors.monitor_runs import monitor_run_us  # noqa: PLC0415 - only for SAP and databases
 
-        if logged_us := monitor_run_us(incident, resource, node, failed_us):
+        if logged_us := monitor_run_us(data, resource, node, failed_us):
             return logged_us
-    recorded = [run.exec_ms for run in _failed_at(incident, resource, node, failed_us) if run.exec_ms]
+    recorded = [run.exec_ms for run in _failed_at(data, resource, node, failed_us) if run.exec_ms]
     return min(max([0, *recorded]) * MILLISECOND, LONGEST_OPERATION)
 
 
-def _is_vendors(incident: Incident, resource: str) -> bool:
-    return agent_type(agent_of(incident, resource)) in VENDOR_AGENTS
+def _is_vendors(data: ClusterData, resource: str) -> bool:
+    return agent_type(agent_of(data, resource)) in VENDOR_AGENTS
 
 
-def _timeout_us(incident: Incident, resource: str, time_us: int) -> int:
-    configured = resource_at(incident, resource, time_us)
+def _timeout_us(data: ClusterData, resource: str, time_us: int) -> int:
+    configured = resource_at(data, resource, time_us)
     if not configured:
         return LONGEST_OPERATION
     monitors = (operation for operation in configured.operations if operation.name == "monitor")
@@ -50,24 +50,24 @@ def _timeout_us(incident: Incident, resource: str, time_us: int) -> int:
     return max(limits_us, default=LONGEST_OPERATION)
 
 
-def _failed_at(incident: Incident, resource: str, node: str | None, time_us: int) -> list[FailedOperation]:
-    near = _failed_monitors(incident, resource).overlapping(time_us - LOG_LAG, time_us + LOG_LAG)
+def _failed_at(data: ClusterData, resource: str, node: str | None, time_us: int) -> list[FailedOperation]:
+    near = _failed_monitors(data, resource).overlapping(time_us - LOG_LAG, time_us + LOG_LAG)
     return [run for _, run in near if run.node == node]
 
 
-@per_incident
-def _failed_monitors(incident: Incident, resource: str) -> TimeIndex[tuple[int, FailedOperation]]:
-    runs = (run for failure in failures_of_resource(incident, resource) for run in failure.operations)
+@per_cluster
+def _failed_monitors(data: ClusterData, resource: str) -> TimeIndex[tuple[int, FailedOperation]]:
+    runs = (run for failure in failures_of_resource(data, resource) for run in failure.operations)
     timed = [(microseconds(run.time), run) for run in runs if run.time and run.operation == "monitor"]
     return TimeIndex(timed, lambda row: (row[0], row[0]))
 
 
-@per_incident
-def _good_runs(incident: Incident, resource: str) -> dict[tuple[str | None, int | None], int]:
+@per_cluster
+def _good_runs(data: ClusterData, resource: str) -> dict[tuple[str | None, int | None], int]:
     """Return the time from request to success of monitors, by their node and the time of the success."""
     requested: dict[str | None, int] = {}
     lengths: dict[tuple[str | None, int | None], int] = {}
-    for event in events_about(incident, [resource], "action-requested", "operation-requested", "operation-result"):
+    for event in events_about(data, [resource], "action-requested", "operation-requested", "operation-result"):
         if event.time_us is None:
             continue
         begin_us = requested.pop(event.node, None)

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from functools import cache
 from itertools import pairwise
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     TimeIndex,
     any_between,
@@ -26,36 +26,36 @@ from ha_report.times import microseconds
 MIN_SERIES = 3  # failures
 
 
-def are_apart(incident: Incident, first: FailedOperation, second: FailedOperation) -> bool:
+def are_apart(data: ClusterData, first: FailedOperation, second: FailedOperation) -> bool:
     """Say whether a failure, and a later one of the same resource, belong to different incidents."""
     if first.time is None or second.time is None:
         return False
     first_us, second_us = microseconds(first.time), microseconds(second.time)
-    starts = _lasting_starts(incident, base_name(first.resource))
+    starts = _lasting_starts(data, base_name(first.resource))
     return second_us - first_us > FAILURES_APART or any_between(starts, first_us, second_us - SETTLED)
 
 
-def recovery_after(incident: Incident, resource: str, time_us: int) -> int | None:
+def recovery_after(data: ClusterData, resource: str, time_us: int) -> int | None:
     """Return the first start after a time, on any node, that no failure followed soon."""
-    starts = _lasting_starts(incident, resource)
+    starts = _lasting_starts(data, resource)
     index = bisect_left(starts, time_us)
     return starts[index] if index < len(starts) else None
 
 
-def same_cause_since(incident: Incident, resource: str, operation: str) -> int:
+def same_cause_since(data: ClusterData, resource: str, operation: str) -> int:
     """Return the time after which all failures of an operation had the same cause; 0 if all of them had."""
-    runs = _runs_of_one_cause(incident, resource).get(operation, [])
+    runs = _runs_of_one_cause(data, resource).get(operation, [])
     return runs[-2][-1] if len(runs) > 1 else 0
 
 
-@per_incident
-def _lasting_starts(incident: Incident, resource: str) -> list[int]:
+@per_cluster
+def _lasting_starts(data: ClusterData, resource: str) -> list[int]:
     """Return the times of the starts after which a resource ran well, in order."""
-    failed = [time_us for time_us, _ in _timed_failures(incident, resource)]
-    series = TimeIndex(_series(incident, resource), lambda span: span)
+    failed = [time_us for time_us, _ in _timed_failures(data, resource)]
+    series = TimeIndex(_series(data, resource), lambda span: span)
     starts = (
         event.time_us
-        for event in results_of(incident, resource)
+        for event in results_of(data, resource)
         if event.operation == "start" and event.rc == OcfRc.OK and event.time_us
     )
     return [
@@ -65,9 +65,9 @@ def _lasting_starts(incident: Incident, resource: str) -> list[int]:
     ]
 
 
-def _series(incident: Incident, resource: str) -> Iterator[tuple[int, int]]:
+def _series(data: ClusterData, resource: str) -> Iterator[tuple[int, int]]:
     """Yield the times of the first and the last failure of each series."""
-    for operation, runs in _runs_of_one_cause(incident, resource).items():
+    for operation, runs in _runs_of_one_cause(data, resource).items():
         for times in runs:
             for quick in in_runs(times, lambda quick, time_us: time_us - quick[-1] <= REPEATS_APART):
                 # A start is tried on each node in turn, and the instances of a clone can fail together.
@@ -76,14 +76,14 @@ def _series(incident: Incident, resource: str) -> Iterator[tuple[int, int]]:
                     yield quick[0], quick[-1] - 1
 
 
-@per_incident
-def _runs_of_one_cause(incident: Incident, resource: str) -> dict[str, list[list[int]]]:
+@per_cluster
+def _runs_of_one_cause(data: ClusterData, resource: str) -> dict[str, list[list[int]]]:
     """Return for each operation the times of its failures, split wherever the result or the agent's error changes."""
-    errors = events_about(incident, [resource], "agent-error")
+    errors = events_about(data, [resource], "agent-error")
     shape_of = cache(without_varying_numbers)
     runs: dict[str, list[list[int]]] = {}
     latest: dict[str, tuple[object, str]] = {}
-    for time_us, failed in _timed_failures(incident, resource):
+    for time_us, failed in _timed_failures(data, resource):
         result = TIMED_OUT if failed.status == TIMED_OUT else failed.rc
         message = shape_of(_first_error(errors, failed, time_us))
         last_result, last_message = latest.get(failed.operation, ("", ""))
@@ -102,7 +102,7 @@ def _first_error(errors: list[Event], failed: FailedOperation, time_us: int) -> 
     return failed.exit_reason or ""
 
 
-@per_incident
-def _timed_failures(incident: Incident, resource: str) -> list[tuple[int, FailedOperation]]:
-    operations = failed_by_resource(incident).get(resource, ())
+@per_cluster
+def _timed_failures(data: ClusterData, resource: str) -> list[tuple[int, FailedOperation]]:
+    operations = failed_by_resource(data).get(resource, ())
     return [(microseconds(failed.time), failed) for failed in operations if failed.time]

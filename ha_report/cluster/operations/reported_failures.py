@@ -6,7 +6,7 @@ agents also print errors in probes and in runs that succeed.
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import any_between, events_about, events_of, failed_by_resource
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
@@ -21,14 +21,14 @@ _FAILURE_SIGNS = ("agent-error", "agent-output", "agent-exited", "agent-timeout"
 _CONTROLLER_KINDS = (*_RESULT_KINDS, "action-requested", "action-planned")
 
 
-def inferred_failed_operations(incident: Incident) -> Iterator[FailedOperation]:
+def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
     """Yield a failed operation for each run that is known only from the agent's errors."""
-    results = controller_operation_events(incident)
+    results = controller_operation_events(data)
     nodes_with_reports = {event.node or event.writer for event in results}
     nodes_with_results = {event.node or event.writer for event in results if event.kind in _RESULT_KINDS}
     unfinished = _unanswered_requests(results)
-    recorded = failed_by_resource(incident)
-    lines = (event for event in events_of(incident, *_FAILURE_SIGNS) if event.resource and _is_failure_sign(event))
+    recorded = failed_by_resource(data)
+    lines = (event for event in events_of(data, *_FAILURE_SIGNS) if event.resource and _is_failure_sign(event))
     for run in _group_into_runs(event for event in lines if event.base_resource not in recorded):
         name, node = _resource_and_node(run)
         timed_out = node not in nodes_with_results and any(event.kind == "agent-timeout" for event in run)
@@ -41,14 +41,12 @@ def inferred_failed_operations(incident: Incident) -> Iterator[FailedOperation]:
             yield _operation_from_lines(run)
 
 
-def has_result(incident: Incident, operation: FailedOperation) -> bool:
+def has_result(data: ClusterData, operation: FailedOperation) -> bool:
     """Say whether a result or a raised fail count proves that an operation failed: agents also log errors when they succeed."""
     if operation.rc is not None or operation.status is not None or operation.rc_text is not None:
         return True
     name = base_name(operation.resource)
-    return name in failed_by_resource(incident) or any(
-        map(_raises_fail_count, events_about(incident, [name], "fail-count"))
-    )
+    return name in failed_by_resource(data) or any(map(_raises_fail_count, events_about(data, [name], "fail-count")))
 
 
 def _has_error_after(run: list[Event], request: Event | None) -> bool:
@@ -69,9 +67,9 @@ def _unanswered_requests(results: list[Event]) -> dict[str, Event]:
     return requests
 
 
-def controller_operation_events(incident: Incident) -> list[Event]:
+def controller_operation_events(data: ClusterData) -> list[Event]:
     """Return the events about planned, requested and finished operations."""
-    return events_of(incident, *_CONTROLLER_KINDS)
+    return events_of(data, *_CONTROLLER_KINDS)
 
 
 def _is_failure_sign(event: Event) -> bool:

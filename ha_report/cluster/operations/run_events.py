@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import between, events_of, logged_by, results_of
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
@@ -12,34 +12,34 @@ from ha_report.cluster.time_tolerances import LONGEST_OPERATION, ONE_MOMENT, PER
 from ha_report.times import SECOND
 
 
-def logged_with_result(incident: Incident, failure: Failure, *kinds: str) -> list[TimedEvent]:
+def logged_with_result(data: ClusterData, failure: Failure, *kinds: str) -> list[TimedEvent]:
     """Return the events of `kinds` that the node logged together with the result."""
     end_us = failure.time_us
     if end_us is None:
         return []
-    return logged_by(incident, failure.node, end_us - ONE_MOMENT, end_us + ONE_MOMENT, *kinds)
+    return logged_by(data, failure.node, end_us - ONE_MOMENT, end_us + ONE_MOMENT, *kinds)
 
 
-def logged_for_run(incident: Incident, failure: Failure, *kinds: str) -> list[TimedEvent]:
+def logged_for_run(data: ClusterData, failure: Failure, *kinds: str) -> list[TimedEvent]:
     """Return the events of `kinds` that the node logged during the run, or in the periodic reports that cover it."""
-    if (period := period_of(incident, failure)) is None:
+    if (period := period_of(data, failure)) is None:
         return []
-    return logged_by(incident, failure.node, period.begin_us - PERIODIC_REPORT, period.end_us + PERIODIC_REPORT, *kinds)
+    return logged_by(data, failure.node, period.begin_us - PERIODIC_REPORT, period.end_us + PERIODIC_REPORT, *kinds)
 
 
-def timeout_events_of(incident: Incident, failure: Failure) -> list[Event]:
+def timeout_events_of(data: ClusterData, failure: Failure) -> list[Event]:
     """Return the executor's timeout lines that may belong to this run.  A status dates a run by its start."""
     if (time_us := failure.time_us) is None:
         return []
-    return between(events_of(incident, "agent-timeout"), time_us - STATUS_UPDATE_DELAY, time_us + LONGEST_OPERATION)
+    return between(events_of(data, "agent-timeout"), time_us - STATUS_UPDATE_DELAY, time_us + LONGEST_OPERATION)
 
 
-def results_before(incident: Incident, failure: Failure) -> Iterator[Event]:
+def results_before(data: ClusterData, failure: Failure) -> Iterator[Event]:
     """Yield the results of this resource on that node before the failure, the latest first.
 
     Syslog has whole seconds, so lines of the same second as the failure may have come later.
     """
     if failure.time_us is not None:
         second = failure.time_us - failure.time_us % SECOND
-        before = between(results_of(incident, failure.resource), 0, failure.time_us - 1)
+        before = between(results_of(data, failure.resource), 0, failure.time_us - 1)
         yield from (event for event in reversed(before) if event.node == failure.node and event.time_us != second)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from math import ceil
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list
 from ha_report.cluster.nodes.boots import has_booted_since
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
@@ -20,11 +20,11 @@ _MARGIN, _STEP_S = 1.5, 5  # the advised timeout is the pause times the margin, 
 _MAX_TOLERATED_PAUSE_MS = 40_000  # no value is advised for longer pauses: a failover would take minutes
 
 
-def unexplained_reset_steps(incident: Incident, end: BootEnd) -> Iterator[str]:
+def unexplained_reset_steps(data: ClusterData, end: BootEnd) -> Iterator[str]:
     """Yield the steps for a machine that went down without logging why, or whose last lines are missing."""
     node = end.boot.node
     if end.how is ShutdownKind.UNKNOWN:
-        yield from previous_boot_steps(incident, node, end.time_us)
+        yield from previous_boot_steps(data, node, end.time_us)
         return
     yield Phrase(
         "The logs of {node} do not show the reason. Check the event log of its BMC or hypervisor, and its console."
@@ -33,31 +33,26 @@ def unexplained_reset_steps(incident: Incident, end: BootEnd) -> Iterator[str]:
     )
 
 
-def previous_boot_steps(incident: Incident, node: str, time_us: int) -> Iterator[str]:
+def previous_boot_steps(data: ClusterData, node: str, time_us: int) -> Iterator[str]:
     """Yield the steps to read what a machine logged before it went down."""
     yield Phrase("Find out what happened to {node}: power, hardware, kernel, hypervisor or network:", node=node)
-    yield from (boot_history(incident).on(node), journal(incident, time_us).on(node))
+    yield from (boot_history(data).on(node), journal(data, time_us).on(node))
 
 
-def stall_steps(incident: Incident, node: str, seconds: float | None, time_us: int | None = None) -> Iterator[str]:
+def stall_steps(data: ClusterData, node: str, seconds: float | None, time_us: int | None = None) -> Iterator[str]:
     """Yield the steps to find out why a machine froze, and to make the cluster tolerate such pauses."""
     yield Phrase(
         "Find out why {node} was frozen: check its load, its kernel messages, and what the hypervisor did with it at"
         " that time:",
         node=node,
     )
-    if time_us and has_booted_since(incident, node, time_us):
-        yield journal(incident, time_us).on(node)
+    if time_us and has_booted_since(data, node, time_us):
+        yield journal(data, time_us).on(node)
     else:
         yield system.UPTIME.on(node)
         yield cluster_daemons.KERNEL_MESSAGES.on(node)
-    timeout = token_timeout(incident, node)
-    if (
-        timeout
-        and seconds
-        and seconds * SECOND_MS < timeout.length_ms
-        and not token_timeout_at(incident, node, time_us)
-    ):
+    timeout = token_timeout(data, node)
+    if timeout and seconds and seconds * SECOND_MS < timeout.length_ms and not token_timeout_at(data, node, time_us):
         return  # it has been raised since
     if timeout is None or seconds is None or not timeout.length_ms < seconds * SECOND_MS <= _MAX_TOLERATED_PAUSE_MS:
         yield Phrase("If such pauses cannot be avoided, set a longer token in corosync.conf (deadtime in ha.cf).")
@@ -71,10 +66,10 @@ def stall_steps(incident: Incident, node: str, seconds: float | None, time_us: i
     )
 
 
-def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterator[str]:
+def rejoin(data: ClusterData, node: str, left_us: int | None = None) -> Iterator[str]:
     """Yield the steps to rejoin a node that is up but has stayed outside the cluster, now and after each boot."""
-    outside = outside_cluster(incident, node)
-    if outside is None or outside.is_refused_by_sbd or rejoined_after_boot(incident, node, left_us):
+    outside = outside_cluster(data, node)
+    if outside is None or outside.is_refused_by_sbd or rejoined_after_boot(data, node, left_us):
         return
     for unit in (unit for unit in outside.disabled if unit.state == "masked"):
         yield Phrase("If {unit} is no longer meant to be masked, unmask it:", unit=unit.name)
@@ -83,30 +78,30 @@ def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterato
         yield Phrase("On {name}, check whether Pacemaker is running, and what it logs:", name=node)
         yield from (command.on(node) for command in (cluster_daemons.CLUSTER_SERVICES, cluster_daemons.CLUSTER_LOG))
     yield Phrase("Start the cluster on {nodes}:", nodes=node)
-    yield start_cluster(incident).on(node)
+    yield start_cluster(data).on(node)
     if any(unit.state == "disabled" for unit in outside.disabled):
         yield Phrase("If {node} should rejoin by itself after a boot, enable the cluster there:", node=node)
         yield cluster_daemons.START_AT_BOOT.on(node)
 
 
-def rejoin_after_fencing(incident: Incident, node: str, failed_us: int) -> Iterator[str]:
+def rejoin_after_fencing(data: ClusterData, node: str, failed_us: int) -> Iterator[str]:
     """Yield the steps to bring back a node that was fenced after a failure, and has been away ever since."""
-    absences = [fact for fact in facts_of(incident, FactKind.ABSENT) if fact.node == node and fact.span[1] > failed_us]
-    fencings = [fact for fact in facts_of(incident, FactKind.FENCED) if fact.node == node and fact.span[1] >= failed_us]
-    if not (fencings and absences and absences[0].lasts) or is_node_up(incident, node) is not False:
+    absences = [fact for fact in facts_of(data, FactKind.ABSENT) if fact.node == node and fact.span[1] > failed_us]
+    fencings = [fact for fact in facts_of(data, FactKind.FENCED) if fact.node == node and fact.span[1] >= failed_us]
+    if not (fencings and absences and absences[0].lasts) or is_node_up(data, node) is not False:
         return
-    if outside_cluster(incident, node):
-        yield from rejoin(incident, node)
-    elif node not in remote_nodes(incident):
+    if outside_cluster(data, node):
+        yield from rejoin(data, node)
+    elif node not in remote_nodes(data):
         yield Phrase("If {node} has not rejoined since it was fenced, boot it and start the cluster there:", node=node)
-        yield start_cluster(incident).on(node)
+        yield start_cluster(data).on(node)
 
 
-def second_link_advice(incident: Incident) -> Iterator[str]:
+def second_link_advice(data: ClusterData) -> Iterator[str]:
     """Yield the advice to add a link, unless corosync.conf or the logs show that the cluster has several."""
-    numbers = {fact.detail for fact in facts_of(incident, FactKind.LINK_DOWN)}
+    numbers = {fact.detail for fact in facts_of(data, FactKind.LINK_DOWN)}
     has_several = (
-        len(numbers) > 1 or "1" in numbers or any(len(node.addresses) > 1 for node in corosync_node_list(incident))
+        len(numbers) > 1 or "1" in numbers or any(len(node.addresses) > 1 for node in corosync_node_list(data))
     )
     if not has_several:
         yield Phrase("Give the cluster a second link over another card, so that it survives the loss of one.")

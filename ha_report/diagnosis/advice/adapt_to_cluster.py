@@ -7,7 +7,7 @@ import shlex
 from collections.abc import Iterable
 from itertools import groupby, pairwise
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.logs_and_checks import JOURNAL_KERNEL_FILTER, system_log
 from ha_report.diagnosis.advice.nodes import LINKS, QUORUM, show_links
@@ -23,14 +23,14 @@ _PACEMAKERS_UNIT = lazy_compile(r"systemctl (?:start|stop|status) (?:pacemaker|p
 _PACEMAKERS_PROGRAMS = ("pacemakerd ", "journalctl -u pacemaker ")
 
 
-def for_this_cluster(incident: Incident, steps: Iterable[str]) -> tuple[str, ...]:
+def for_this_cluster(data: ClusterData, steps: Iterable[str]) -> tuple[str, ...]:
     """Adapt the steps to this cluster. Unavailable commands are dropped, with the sentence that introduces them."""
     lines: list[str] = []
     for are_commands, run in groupby(steps, key=lambda step: isinstance(step, Command)):
         if not are_commands:
             lines += run
             continue
-        adapted = (_adapt_command(incident, step) for step in run if isinstance(step, Command))
+        adapted = (_adapt_command(data, step) for step in run if isinstance(step, Command))
         commands = list({(command, command.node): command for command in adapted if command}.values())
         introduction = [lines.pop()] if lines and lines[-1].endswith(":") else []
         distinct = dict.fromkeys(command.warning for command in commands)
@@ -44,24 +44,24 @@ def for_this_cluster(incident: Incident, steps: Iterable[str]) -> tuple[str, ...
     return tuple(lines)
 
 
-def _adapt_command(incident: Incident, command: Command) -> Command | None:
-    if is_heartbeat(incident):
-        command = {LINKS: show_links(incident), QUORUM: _HEARTBEAT_NODES}.get(command, command)
-    adapted = command if runs_pacemaker(incident) else _without_pacemaker(incident, command)
-    if adapted and _SYSTEMD_COMMAND.search(adapted.text) and not has_systemd(incident):
-        text = _SYSTEMD_COMMAND.match(adapted.text) and _without_systemd(incident, shlex.split(adapted.text))
+def _adapt_command(data: ClusterData, command: Command) -> Command | None:
+    if is_heartbeat(data):
+        command = {LINKS: show_links(data), QUORUM: _HEARTBEAT_NODES}.get(command, command)
+    adapted = command if runs_pacemaker(data) else _without_pacemaker(data, command)
+    if adapted and _SYSTEMD_COMMAND.search(adapted.text) and not has_systemd(data):
+        text = _SYSTEMD_COMMAND.match(adapted.text) and _without_systemd(data, shlex.split(adapted.text))
         return adapted.with_text(text) if text else None
-    if adapted and "&& systemctl " in adapted.text and not has_systemd(incident):
+    if adapted and "&& systemctl " in adapted.text and not has_systemd(data):
         return None
     return adapted
 
 
-def _without_pacemaker(incident: Incident, command: Command) -> Command | None:
+def _without_pacemaker(data: ClusterData, command: Command) -> Command | None:
     """Return the corosync equivalent of a command.
 
     If there is none, keep it with a warning, or drop it if Pacemaker is absent.
     """
-    is_absent = runs_pacemaker(incident) is False
+    is_absent = runs_pacemaker(data) is False
     if command.text.startswith(_MEMBERSHIP_COMMANDS):
         return QUORUM.on(command.node)
     if _PACEMAKERS_UNIT.fullmatch(command.text):
@@ -75,7 +75,7 @@ def _without_pacemaker(incident: Incident, command: Command) -> Command | None:
     return command
 
 
-def _without_systemd(incident: Incident, words: list[str]) -> str | None:
+def _without_systemd(data: ClusterData, words: list[str]) -> str | None:
     """Return the command that does the same with syslog and init scripts; None if there is none."""
     program, verb, *units = words
     if program == "journalctl":
@@ -85,8 +85,8 @@ def _without_systemd(incident: Incident, words: list[str]) -> str | None:
         if not any(word.startswith("systemd") for word in searched):
             patterns = "".join(f" -e {shlex.quote(word)}" for word in searched)
             if searched:
-                return f"grep -i{patterns} {system_log(incident)} | less"
-            return f"less {system_log(incident)}"
+                return f"grep -i{patterns} {system_log(data)} | less"
+            return f"less {system_log(data)}"
     elif verb in ("status", "start", "stop", "restart") and not any(
         unit.startswith("systemd") or "*" in unit for unit in units
     ):
@@ -94,7 +94,7 @@ def _without_systemd(incident: Incident, words: list[str]) -> str | None:
         return separator.join(f"service {shlex.quote(unit)} {verb}" for unit in units)
     elif verb == "disable":
         unit = shlex.join(units)
-        if is_debian(incident):
+        if is_debian(data):
             return f"update-rc.d {unit} disable"
         return f"chkconfig {unit} off"
     return None

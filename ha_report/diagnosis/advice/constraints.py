@@ -7,7 +7,7 @@ Sources: crm(8); pcs(8).
 
 from shlex import quote
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, is_promotable
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell
@@ -17,39 +17,39 @@ from ha_report.translation import Phrase
 _PCS_WITH_PROMOTED_ROLE = (0, 11)  # the pcs version that renamed the role "master" to "Promoted"
 
 
-def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Command, ...]:
+def add_colocation(data: ClusterData, resource: str, primary: str) -> tuple[Command, ...]:
     """Return the commands that colocate a resource with `primary`."""
-    resource, primary = clone_of(incident, resource), clone_of(incident, primary)
+    resource, primary = clone_of(data, resource), clone_of(data, primary)
     crm_role, pcs_role = "", ""
-    if is_promotable(incident, primary):
-        has_new_role_names, version = has_pacemaker(incident, 2, 1), package_version(incident, "pcs")
+    if is_promotable(data, primary):
+        has_new_role_names, version = has_pacemaker(data, 2, 1), package_version(data, "pcs")
         crm_role = ":Promoted" if has_new_role_names else ":Master"
         pcs_has_new_names = version >= _PCS_WITH_PROMOTED_ROLE if version else has_new_role_names
         pcs_role = "Promoted " if pcs_has_new_names else "master "
     name = quote(f"{resource}-with-{primary}")
     return for_each_shell(
-        incident,
+        data,
         f"crm configure colocation {name} inf: {quote(resource)} {quote(primary + crm_role)}",
         f"pcs constraint colocation add {quote(resource)} with {pcs_role}{quote(primary)}",  # the score defaults to INFINITY
         Phrase("This interrupts {resource} if it has to move.", resource=resource),
     )
 
 
-def add_order(incident: Incident, first: str, then: str) -> tuple[Command, ...]:
+def add_order(data: ClusterData, first: str, then: str) -> tuple[Command, ...]:
     """Return the commands that order `then` after `first`."""
-    first, then = clone_of(incident, first), clone_of(incident, then)
-    action = "promote" if is_promotable(incident, first) else "start"
+    first, then = clone_of(data, first), clone_of(data, then)
+    action = "promote" if is_promotable(data, first) else "start"
     name = quote(f"{first}-before-{then}")
     return for_each_shell(
-        incident,
+        data,
         f"crm configure order {name} Mandatory: {quote(f'{first}:{action}')} {quote(f'{then}:start')}",
         f"pcs constraint order {action} {quote(first)} then start {quote(then)}",
         Phrase("This interrupts {resource} if {first} is not running.", resource=then, first=first),
     )
 
 
-def start_after(incident: Incident, resource: str, needed: str, kind: str) -> tuple[Command, ...]:
+def start_after(data: ClusterData, resource: str, needed: str, kind: str) -> tuple[Command, ...]:
     """Return the commands that make `resource` depend on `needed`. `kind` is "order" or "colocation"."""
     if kind == "order":
-        return add_order(incident, needed, resource)
-    return add_colocation(incident, resource, needed)
+        return add_order(data, needed, resource)
+    return add_colocation(data, resource, needed)

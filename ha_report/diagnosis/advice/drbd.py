@@ -5,7 +5,7 @@ Sources: the DRBD User's Guide, "Manual split brain recovery"; ctx_by_name() in 
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.nodes.drbd_status import (
     STANDALONE,
     DrbdStatus,
@@ -32,9 +32,9 @@ def node_of(status: DrbdStatus) -> str:
     return status.node or Phrase("the node of {file}", file=f"{status.source.file}:{status.source.line}")
 
 
-def steps_to_reconnect(incident: Incident, device: str) -> Iterator[str]:
+def steps_to_reconnect(data: ClusterData, device: str) -> Iterator[str]:
     """Yield the steps to reconnect the node that has split off, or to find out which one that is."""
-    statuses, resource = drbd_statuses(incident)[device], cluster_resource_of(incident, device)
+    statuses, resource = drbd_statuses(data)[device], cluster_resource_of(data, device)
     victim = split_off_copy(statuses)
     yield Phrase("Do not force a node to become primary. Compare all nodes, and back up the current data:")
     yield show_drbd(device)
@@ -43,7 +43,7 @@ def steps_to_reconnect(incident: Incident, device: str) -> Iterator[str]:
             "These states do not show whose data to keep. Decide that, and have the cluster demote the other side."
             " Then follow the manual split brain recovery in the DRBD User's Guide."
         )
-    elif victim is None or (resource and victim.node in promoted_nodes(incident, resource.id)):
+    elif victim is None or (resource and victim.node in promoted_nodes(data, resource.id)):
         yield Phrase(
             "Discard nothing until you have the current status of every node. With those, ha-report names the steps."
         )

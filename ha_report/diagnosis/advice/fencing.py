@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator, Mapping
 from shlex import quote
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, parameters_of, properties_of
 from ha_report.cluster.nodes.fence_devices import fence_devices, host_map
 from ha_report.diagnosis.advice.command_type import Command
@@ -59,68 +59,68 @@ SINGLE_MACHINE_AGENTS = (
 )
 
 
-def fencing_history(incident: Incident) -> Command:
+def fencing_history(data: ClusterData) -> Command:
     """Return the command that lists the fencing of nodes with times and results."""
-    if has_pacemaker(incident, 1, 1, 6):
+    if has_pacemaker(data, 1, 1, 6):
         return Command("stonith_admin --history '*'")
-    return watch(incident)
+    return watch(data)
 
 
-def fence_devices_now(incident: Incident) -> Command:
+def fence_devices_now(data: ClusterData) -> Command:
     """Return the command that lists the fence devices that the cluster can use."""
-    if has_pacemaker(incident, 1, 1, 6):
+    if has_pacemaker(data, 1, 1, 6):
         return Command("stonith_admin --list-registered")
-    return watch(incident)
+    return watch(data)
 
 
-def installed_fence_agents(incident: Incident) -> Command:
+def installed_fence_agents(data: ClusterData) -> Command:
     """Return the command that lists the fence agents of a node."""
-    if has_pacemaker(incident, 1, 1, 6):
+    if has_pacemaker(data, 1, 1, 6):
         return Command("stonith_admin --list-installed")
     return Command("stonith -L")
 
 
-def fencing_property(incident: Incident) -> str:
+def fencing_property(data: ClusterData) -> str:
     """Return the name of the property that turns fencing on, as in the configuration."""
-    configured = properties_of(incident)
+    configured = properties_of(data)
     for name in ("fencing-enabled", "stonith-enabled"):
         if name in configured:
             return name
     # Pacemaker 3.0.2 renamed it, but all versions accept the old name.
-    if pacemaker_version(incident) >= (3, 0, 2):
+    if pacemaker_version(data) >= (3, 0, 2):
         return "fencing-enabled"
     return "stonith-enabled"
 
 
-def turn_on_fencing(incident: Incident) -> Iterator[str]:
+def turn_on_fencing(data: ClusterData) -> Iterator[str]:
     """Yield the steps to turn fencing on, after adding a device: without one, the cluster then starts nothing."""
-    if not fence_devices(incident):
-        yield from add_fence_devices(incident)
+    if not fence_devices(data):
+        yield from add_fence_devices(data)
     yield Phrase("Once each node has a working device, turn fencing on:")
-    yield from set_property(incident, fencing_property(incident), "true")
+    yield from set_property(data, fencing_property(data), "true")
 
 
-def add_fence_devices(incident: Incident) -> Iterator[str]:
+def add_fence_devices(data: ClusterData) -> Iterator[str]:
     """Yield the steps to add a fence device for each node."""
     yield Phrase("Configure a fence device for each node, and test it. These agents are installed:")
-    yield installed_fence_agents(incident)
+    yield installed_fence_agents(data)
     yield Phrase("Check that the cluster lists each device:")
-    yield fence_devices_now(incident)
+    yield fence_devices_now(data)
 
 
-def try_fence_device(incident: Incident, device: str, target: str | None = None) -> Iterator[str]:
+def try_fence_device(data: ClusterData, device: str, target: str | None = None) -> Iterator[str]:
     """Yield the steps to ask a fence device for the power state of a node, as the cluster does; this switches nothing."""
-    return _steps_to_query_device(incident, device, "status", target)
+    return _steps_to_query_device(data, device, "status", target)
 
 
-def list_fence_plugs(incident: Incident, device: str) -> Iterator[str]:
+def list_fence_plugs(data: ClusterData, device: str) -> Iterator[str]:
     """Yield the steps to list the machines that a fence device knows."""
-    return _steps_to_query_device(incident, device, "list", None)
+    return _steps_to_query_device(data, device, "list", None)
 
 
-def _steps_to_query_device(incident: Incident, device: str, action: str, target: str | None) -> Iterator[str]:
-    program = (agent_of(incident, device) or "").partition(":")[2]
-    parameters = parameters_of(incident, device) or {}
+def _steps_to_query_device(data: ClusterData, device: str, action: str, target: str | None) -> Iterator[str]:
+    program = (agent_of(data, device) or "").partition(":")[2]
+    parameters = parameters_of(data, device) or {}
     if program in _AGENTS_WITH_SHORT_OPTIONS:
         yield Phrase("Ask the device which machines it knows. This powers nothing off:")
         yield Command(f"{program} -o list")
@@ -137,7 +137,7 @@ def _steps_to_query_device(incident: Incident, device: str, action: str, target:
         )
     else:
         yield Phrase("Check that the cluster's settings for the device match the device:")
-        yield show_resource(incident, device)
+        yield show_resource(data, device)
 
 
 def _arguments(program: str, parameters: Mapping[str, str], target: str | None) -> Iterator[str]:
@@ -156,9 +156,9 @@ def _arguments(program: str, parameters: Mapping[str, str], target: str | None) 
         yield f"--plug={quote(plug)}"
 
 
-def fence_again(incident: Incident, node: str) -> Iterator[str]:
+def fence_again(data: ClusterData, node: str) -> Iterator[str]:
     """Yield the steps to fence a lost node now; nothing if it is back, or fenced."""
-    if _may_need_fencing(incident, node) and has_pacemaker(incident, 1, 1, 6):
+    if _may_need_fencing(data, node) and has_pacemaker(data, 1, 1, 6):
         yield Phrase(
             "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now. This powers {node} off:",
             node=node,
@@ -166,7 +166,7 @@ def fence_again(incident: Incident, node: str) -> Iterator[str]:
         yield Command(f"stonith_admin --reboot {quote(node)}", "powers off")
 
 
-def reset_hung_node(incident: Incident, node: str) -> Iterator[str]:
+def reset_hung_node(data: ClusterData, node: str) -> Iterator[str]:
     """Yield the steps to reset a hung node, on which resources can neither work nor stop.
 
     There is no command for a node that a status output shows online: it may have recovered.
@@ -175,8 +175,8 @@ def reset_hung_node(incident: Incident, node: str) -> Iterator[str]:
         "Check from another node whether {node} is still hung. Commands on {node} itself may never return:",
         node=node,
     )
-    yield watch(incident)
-    if is_online(incident, node) or not has_pacemaker(incident, 1, 1, 6):
+    yield watch(data)
+    if is_online(data, node) or not has_pacemaker(data, 1, 1, 6):
         yield Phrase("If it is, reset the machine through its BMC or hypervisor. Its resources then start elsewhere.")
         return
     yield Phrase(
@@ -186,9 +186,9 @@ def reset_hung_node(incident: Incident, node: str) -> Iterator[str]:
     yield Command(f"stonith_admin --reboot {quote(node)}", "powers off")
 
 
-def confirm_off(incident: Incident, node: str) -> Iterator[str]:
+def confirm_off(data: ClusterData, node: str) -> Iterator[str]:
     """Yield the steps to confirm to the cluster that a lost node is off; nothing if it is back, or fenced."""
-    if not _may_need_fencing(incident, node):
+    if not _may_need_fencing(data, node):
         return
     yield Phrase(
         "If the device cannot be repaired soon, power {node} off yourself and make sure that the node is really off."
@@ -196,28 +196,28 @@ def confirm_off(incident: Incident, node: str) -> Iterator[str]:
         " elsewhere:",
         node=node,
     )
-    if is_pacemaker_1_0(incident):
+    if is_pacemaker_1_0(data):
         text = f"crm node clearstate {quote(node)}"
     else:
         text = f"stonith_admin --confirm {quote(node)}"
     yield Command(text, "destroys")
 
 
-def _may_need_fencing(incident: Incident, node: str) -> bool:
-    is_fenced = any(period.state is Membership.FENCED for period in current_away_periods(incident, node)[-1:])
-    return not (is_fenced or is_online(incident, node))
+def _may_need_fencing(data: ClusterData, node: str) -> bool:
+    is_fenced = any(period.state is Membership.FENCED for period in current_away_periods(data, node)[-1:])
+    return not (is_fenced or is_online(data, node))
 
 
-def is_online(incident: Incident, name: str) -> bool:
+def is_online(data: ClusterData, name: str) -> bool:
     """Say whether a node is online in the last known state.
 
     Callers check this because crm_mon keeps listing a failed fencing after the node has returned.
     """
-    states = (node.state for node in incident.nodes if node.name == name)
+    states = (node.state for node in data.nodes if node.name == name)
     return any(state and not re.search("offline|UNCLEAN|pending", state, re.IGNORECASE) for state in states)
 
 
-def enable_fence_device(_incident: Incident, device: str) -> Command:
+def enable_fence_device(_data: ClusterData, device: str) -> Command:
     """Return the command that lets the cluster use a disabled fence device, at once if a node waits to be fenced."""
     warning = Phrase("If a node is waiting to be fenced, this powers it off at once.")
     return Command(

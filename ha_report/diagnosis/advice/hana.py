@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.diagnosis.advice import Command, cleanup, sap, start_cluster
 from ha_report.history.last_state import is_node_up
@@ -11,9 +11,7 @@ from ha_report.translation import Phrase
 from ha_report.vendors.hana_replication import HanaDatabase, HanaSite
 
 
-def registration_steps(
-    incident: Incident, database: HanaDatabase, former: HanaSite, primary: HanaSite
-) -> Iterator[str]:
+def registration_steps(data: ClusterData, database: HanaDatabase, former: HanaSite, primary: HanaSite) -> Iterator[str]:
     """Yield the steps that make a stopped former primary the secondary.  Its command needs every value from the files."""
     words = {"former": former.node, "primary": primary.node}
     yield Phrase(
@@ -24,7 +22,7 @@ def registration_steps(
     yield sap.HANA_STATE.fill(sid=database.sid)
     options = {
         "remoteHost": primary.host,
-        "remoteInstance": (parameters_of(incident, str(database.resource)) or {}).get("InstanceNumber"),
+        "remoteInstance": (parameters_of(data, str(database.resource)) or {}).get("InstanceNumber"),
         "replicationMode": former.replication_mode,
         "operationMode": former.operation_mode,
         "name": former.name,
@@ -47,17 +45,17 @@ def registration_steps(
     arguments = " ".join(f"--{name}={value}" for name, value in options.items())
     yield Command(f"runuser -l {database.sid}adm -c 'hdbnsutil -sr_register {arguments}'", "destroys", former.node)
     yield Phrase("Then let the cluster start it. Without the registration, the start fails again:")
-    yield cleanup(incident, str(database.resource), former.node)
+    yield cleanup(data, str(database.resource), former.node)
 
 
-def steps_without_primary(incident: Incident, secondary: HanaSite, former: str | None) -> Iterator[str]:
+def steps_without_primary(data: ClusterData, secondary: HanaSite, former: str | None) -> Iterator[str]:
     """Yield the steps for a secondary that may not take over.  No command forces it: what it lacks is not known."""
-    if former and not is_node_up(incident, former):
+    if former and not is_node_up(data, former):
         yield Phrase(
             "Bring {node} back, as it has the latest data. Switch it on if it is off, and start the cluster there:",
             node=former,
         )
-        yield start_cluster(incident).on(former)
+        yield start_cluster(data).on(former)
     else:
         yield Phrase(
             "Repair HANA on {node|the former primary}, as it has the latest data. Then clean up the resource.",

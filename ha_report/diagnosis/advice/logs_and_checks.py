@@ -7,7 +7,7 @@ systemd.time(7).
 from collections.abc import Iterator
 from shlex import quote
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import looks_like_fence_device
@@ -45,32 +45,32 @@ _SIDE_EFFECT_PARAMETERS = (
 )  # IPaddr2 announces its address, Filesystem writes a file
 
 
-def validate(incident: Incident, resource: str) -> tuple[Command, ...]:
+def validate(data: ClusterData, resource: str) -> tuple[Command, ...]:
     """Return the command that has the agent validate its parameters, if this Pacemaker version supports it."""
-    if not (has_pacemaker(incident, 1, 1, 17) and crm_resource_can_run(incident, resource)):
+    if not (has_pacemaker(data, 1, 1, 17) and crm_resource_can_run(data, resource)):
         return ()
     return (Command(f"crm_resource --resource {quote(resource)} --validate"),)
 
 
-def check(incident: Incident, resource: str) -> tuple[Command, ...]:
+def check(data: ClusterData, resource: str) -> tuple[Command, ...]:
     """Return the command that runs the agent's monitor, if this version supports it and the monitor is read-only."""
-    if not (has_pacemaker(incident, 1, 1, 8) and _is_monitor_read_only(incident, resource)):
+    if not (has_pacemaker(data, 1, 1, 8) and _is_monitor_read_only(data, resource)):
         return ()
     return (Command(f"crm_resource --resource {quote(resource)} --force-check --verbose"),)
 
 
-def _is_monitor_read_only(incident: Incident, resource: str) -> bool:
+def _is_monitor_read_only(data: ClusterData, resource: str) -> bool:
     """Say whether a resource's monitor is known to have no side effects.
 
     For an init script, that is the "status" action.
     """
-    agent = agent_of(incident, resource)
+    agent = agent_of(data, resource)
     if not agent:
         return False
     if agent.startswith("lsb:"):
         return True
     is_upstream = ":" not in agent or agent.startswith(("ocf:heartbeat:", "ocf:pacemaker:"))
-    parameters = parameters_of(incident, resource) or {}
+    parameters = parameters_of(data, resource) or {}
     return (
         is_upstream
         and agent_type(agent) in _READ_ONLY_MONITORS
@@ -78,12 +78,12 @@ def _is_monitor_read_only(incident: Incident, resource: str) -> bool:
     )
 
 
-def diagnostic_steps(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Iterator[str]:
+def diagnostic_steps(data: ClusterData, resource: str, node: str | None, time_us: int | None) -> Iterator[str]:
     """Yield the steps to get more detail on a failed operation than the files contain."""
-    if checks := check(incident, resource):
+    if checks := check(data, resource):
         yield Phrase("Run the agent's own checks on {node}:", node=node or Phrase("the node"))
         yield from (command.on(node) for command in checks)
-    is_log_available = has_log(incident, node, time_us)
+    is_log_available = has_log(data, node, time_us)
     if not is_log_available:
         yield Phrase(
             "Search the log on {node} for {resource}{at}:",
@@ -91,12 +91,12 @@ def diagnostic_steps(incident: Incident, resource: str, node: str | None, time_u
             resource=resource,
             at=Phrase(" at {time}", time=format_time(time_us)) if time_us is not None else "",
         )
-        yield agent_log(incident, resource).on(node)
-    kind, _, unit = (agent_of(incident, resource) or "").partition(":")
-    if kind == "systemd" and not has_log(incident, node, time_us, *SYSTEM_LOGS):
+        yield agent_log(data, resource).on(node)
+    kind, _, unit = (agent_of(data, resource) or "").partition(":")
+    if kind == "systemd" and not has_log(data, node, time_us, *SYSTEM_LOGS):
         if is_log_available:
             yield Phrase("Read the service's own log on {node}.", node=node)
-        yield journal(incident, time_us, "--unit", unit).on(node)
+        yield journal(data, time_us, "--unit", unit).on(node)
     elif is_log_available and not checks:
         yield Phrase(
             "The cluster's logs do not show why. Read what the service of {resource} wrote to its own log on {node}{at}.",
@@ -106,58 +106,58 @@ def diagnostic_steps(incident: Incident, resource: str, node: str | None, time_u
         )
 
 
-def has_log(incident: Incident, node: str | None, time_us: int | None, *names: str) -> bool:
+def has_log(data: ClusterData, node: str | None, time_us: int | None, *names: str) -> bool:
     """Say whether the files include a node's log for the time of an operation. `names` restricts the file names."""
     if time_us is None:
         return False
-    logs = (entry for entry in incident.inputs if entry.node == node and entry.logs(time_us))
+    logs = (entry for entry in data.inputs if entry.node == node and entry.logs(time_us))
     return any(
-        entry.path in incident.gathered or entry.logs(time_us - WHOLE_RUN_LOGGED)
+        entry.path in data.gathered or entry.logs(time_us - WHOLE_RUN_LOGGED)
         for entry in logs
         if not names or entry.path.endswith(names)
     )
 
 
-def has_kernel_log(incident: Incident, node: str | None, time_us: int | None) -> bool:
+def has_kernel_log(data: ClusterData, node: str | None, time_us: int | None) -> bool:
     """Say whether the files have the kernel's messages of a node at a time; hb_report copies them into ha-log.txt."""
-    return has_log(incident, node, time_us, *SYSTEM_LOGS) or bool(system_lines(incident, node, time_us, _KERNEL_LINE))
+    return has_log(data, node, time_us, *SYSTEM_LOGS) or bool(system_lines(data, node, time_us, _KERNEL_LINE))
 
 
-def agent_log(incident: Incident, resource: str) -> Command:
+def agent_log(data: ClusterData, resource: str) -> Command:
     """Return the command that shows what the cluster's detail log has about a resource."""
-    files = _log_files(incident)
+    files = _log_files(data)
     quiet = " -hs" if len(files) > 1 else ""
     return Command(f"grep{quiet} -e {quote(resource)} {' '.join(map(quote, files))} | less")
 
 
-def _log_files(incident: Incident) -> tuple[str, ...]:
+def _log_files(data: ClusterData) -> tuple[str, ...]:
     """Return the path of the cluster's detail log; if that is not known, the usual ones."""
-    configured = (file.facts.logfile for file in incident.facts if isinstance(file.facts, StackFacts))
+    configured = (file.facts.logfile for file in data.facts if isinstance(file.facts, StackFacts))
     configured_log = next((name for name in configured if name), None)
-    if is_pacemaker_1_0(incident) or is_heartbeat(incident):
+    if is_pacemaker_1_0(data) or is_heartbeat(data):
         return (configured_log or "/var/log/ha-log",)
-    if has_pacemaker(incident, 2):
+    if has_pacemaker(data, 2):
         return (DETAIL_LOG,)
     if configured_log:
         return (configured_log,)
-    if has_pacemaker(incident, 1, 1, 12):
+    if has_pacemaker(data, 1, 1, 12):
         return _LOGS_OF_1_1
-    return *_LOGS_OF_1_1, system_log(incident)
+    return *_LOGS_OF_1_1, system_log(data)
 
 
-def system_log(incident: Incident) -> str:
+def system_log(data: ClusterData) -> str:
     """Return the file to which syslog writes."""
-    return "/var/log/syslog" if is_debian(incident) else "/var/log/messages"
+    return "/var/log/syslog" if is_debian(data) else "/var/log/messages"
 
 
-def journal(incident: Incident, time_us: int | None, *options: str, words: tuple[str, ...] = ()) -> Command:
+def journal(data: ClusterData, time_us: int | None, *options: str, words: tuple[str, ...] = ()) -> Command:
     """Return the command that shows the system log around the time of a failure, optionally filtered by `words`.
 
     Times are in UTC, as in the report, whatever the time zone of the node is.
     """
     patterns = "".join(f" -e {quote(word)}" for word in words)
-    if not has_systemd(incident):
-        log = system_log(incident)
+    if not has_systemd(data):
+        log = system_log(data)
         if words:
             return Command(f"grep -i{patterns} {log} | less")
         return Command(f"less {log}")
@@ -175,28 +175,28 @@ def _time_range_options(time_us: int | None) -> tuple[str, ...]:
     return tuple(f"--{name}={instant(moment).strftime('%Y-%m-%d %H:%M:%S')}" for name, moment in moments)
 
 
-def kernel_log(incident: Incident, _resource: str, time_us: str | int | None = None) -> Command:
+def kernel_log(data: ClusterData, _resource: str, time_us: str | int | None = None) -> Command:
     """Return the command that shows a node's kernel messages near the time of a failure."""
-    if not has_systemd(incident):
-        return journal(incident, None, words=("kernel:",))
+    if not has_systemd(data):
+        return journal(data, None, words=("kernel:",))
     around_us = int(time_us) if time_us else None
-    return journal(incident, around_us, JOURNAL_KERNEL_FILTER)
+    return journal(data, around_us, JOURNAL_KERNEL_FILTER)
 
 
-def boot_history(_incident: Incident) -> Command:
+def boot_history(_data: ClusterData) -> Command:
     """Return the command that lists when a node was booted, shut down or crashed."""
     return Command("last -x -F | head")
 
 
-def nfs_exports(_incident: Incident, _resource: str, device: str) -> Command | None:
+def nfs_exports(_data: ClusterData, _resource: str, device: str) -> Command | None:
     """Return the command that lists the exports of a file server; None for a device that is not on another machine."""
     server, colon, _ = device.rpartition(":/")
     return Command(f"showmount --exports {quote(server)}") if colon and server else None
 
 
-def crm_resource_can_run(incident: Incident, resource: str) -> bool:
+def crm_resource_can_run(data: ClusterData, resource: str) -> bool:
     """Say whether crm_resource can run a resource's agent. It supports only OCF and LSB agents."""
-    agent = agent_of(incident, resource)
+    agent = agent_of(data, resource)
     if agent is None and looks_like_fence_device(resource):
         return False
     return agent is None or agent.partition(":")[0] in _RUN_BY_CRM_RESOURCE or ":" not in agent

@@ -6,7 +6,7 @@ Sources: crm(8); pcs(8).
 from collections.abc import Iterator
 from shlex import quote
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.model.configuration import ConfiguredOperation
 from ha_report.diagnosis.advice.command_type import Command
@@ -22,57 +22,57 @@ _PCS_OPTIONS = {"id", "description", "start-delay", "interval-origin", "enabled"
 _PCS_EDITOR = "pcs cluster edit scope=resources"
 
 
-def add_monitor(incident: Incident, resource: str) -> tuple[Command, ...]:
+def add_monitor(data: ClusterData, resource: str) -> tuple[Command, ...]:
     """Return the commands that add a recurring monitor to a resource."""
     quoted = quote(resource)
     return for_each_shell(
-        incident,
+        data,
         f"crm configure monitor {quoted} 10s:30s",
-        f"{pcs_command_prefix(incident, 'op add', resource)} monitor interval=10s timeout=30s",
+        f"{pcs_command_prefix(data, 'op add', resource)} monitor interval=10s timeout=30s",
     )
 
 
 def set_timeout(
-    incident: Incident, resource: str, operation: str, interval_s: int | None, seconds: int
+    data: ClusterData, resource: str, operation: str, interval_s: int | None, seconds: int
 ) -> Iterator[str]:
     """Yield the steps to set a longer timeout for an operation; `interval_s` is None if it is not known."""
-    configured = _operation(incident, resource, operation, interval_s)
-    if "pcs" in shells(incident):
-        pcs = _pcs_timeout_command(incident, resource, operation, interval_s, seconds)
+    configured = _operation(data, resource, operation, interval_s)
+    if "pcs" in shells(data):
+        pcs = _pcs_timeout_command(data, resource, operation, interval_s, seconds)
     else:
         pcs = None
     if pcs and configured is None:
         yield Phrase("pcs replaces the whole operation, so check which other options it has, and specify them again:")
-        yield show_resource(incident, resource)
+        yield show_resource(data, resource)
     yield Phrase(
         "If the {operation} of {resource} only needs more time, raise its timeout to at least {seconds} s:",
         operation=operation,
         resource=resource,
         seconds=seconds,
     )
-    if "crm" in shells(incident):
-        yield Command(_crm_timeout_command(incident, resource, configured, seconds), "changes")
+    if "crm" in shells(data):
+        yield Command(_crm_timeout_command(data, resource, configured, seconds), "changes")
     if pcs:
         yield Command(pcs, "changes")
-    elif "pcs" in shells(incident):
+    elif "pcs" in shells(data):
         yield Phrase("With pcs, remove this operation by its id, and add it again with all its options. List them:")
-        yield show_resource(incident, resource)
+        yield show_resource(data, resource)
 
 
 def _pcs_timeout_command(
-    incident: Incident, resource: str, operation: str, interval_s: int | None, seconds: int
+    data: ClusterData, resource: str, operation: str, interval_s: int | None, seconds: int
 ) -> str | None:
     """Return the command of pcs that sets a timeout; None if it would change or add another operation.
 
     `pcs resource update` replaces the first operation with the same name and role, and resets options that are not given:
     `resource_update()` in pcs/resource.py.
     """
-    configured = _operation(incident, resource, operation, interval_s)
+    configured = _operation(data, resource, operation, interval_s)
     if configured is None and operation == "monitor" and not interval_s:
         return None
     if configured is not None and not _PCS_OPTIONS.issuperset(configured.more):
         return _PCS_EDITOR
-    if configured is not None and configured is not _first_of_role(incident, resource, configured):
+    if configured is not None and configured is not _first_of_role(data, resource, configured):
         return None
     if configured:
         options = _options(configured)
@@ -81,51 +81,47 @@ def _pcs_timeout_command(
     else:
         options = {}
     words = format_options(options | {"timeout": f"{seconds}s"})
-    return f"{pcs_command_prefix(incident, 'update', resource)} op {quote(operation)} {words}"
+    return f"{pcs_command_prefix(data, 'update', resource)} op {quote(operation)} {words}"
 
 
-def _first_of_role(incident: Incident, resource: str, operation: ConfiguredOperation) -> ConfiguredOperation:
-    matching = [other for other in _operations(incident, resource, operation.name) if other.role == operation.role]
+def _first_of_role(data: ClusterData, resource: str, operation: ConfiguredOperation) -> ConfiguredOperation:
+    matching = [other for other in _operations(data, resource, operation.name) if other.role == operation.role]
     return matching[0]
 
 
-def _crm_timeout_command(incident: Incident, resource: str, operation: ConfiguredOperation | None, seconds: int) -> str:
+def _crm_timeout_command(data: ClusterData, resource: str, operation: ConfiguredOperation | None, seconds: int) -> str:
     """Return the crmsh command that sets a timeout, or that opens the editor if the operation cannot be addressed."""
-    configured = resource_of(incident, resource)
+    configured = resource_of(data, resource)
     named = [operation.name for operation in configured.operations] if configured else []
-    if (
-        operation
-        and named.count(operation.name) == 1
-        and package_version(incident, "crmsh") >= _CRMSH_WITH_SET_OPERATION
-    ):
+    if operation and named.count(operation.name) == 1 and package_version(data, "crmsh") >= _CRMSH_WITH_SET_OPERATION:
         return f"crm configure set {quote(f'{resource}.{operation.name}.timeout')} {seconds}s"
     return f"crm configure edit {quote(resource)}"
 
 
-def move_monitor(incident: Incident, resource: str, monitor: ConfiguredOperation) -> Iterator[str]:
+def move_monitor(data: ClusterData, resource: str, monitor: ConfiguredOperation) -> Iterator[str]:
     """Yield the steps to make the interval of a monitor one second longer."""
     quoted = quote(resource)
-    if "crm" in shells(incident):
+    if "crm" in shells(data):
         yield Phrase("Give one of the monitors a different interval:")
         yield Command(f"crm configure edit {quoted}", "changes")
-    if "pcs" in shells(incident) and not _PCS_OPTIONS.issuperset(monitor.more):
+    if "pcs" in shells(data) and not _PCS_OPTIONS.issuperset(monitor.more):
         yield Phrase("Give one of the monitors a different interval:")
         yield Command(_PCS_EDITOR, "changes")
-    elif "pcs" in shells(incident) and monitor.interval_ms is not None:
+    elif "pcs" in shells(data) and monitor.interval_ms is not None:
         # pcs finds an operation by its id, or by all its options as in the CIB.
         yield Phrase("Look up the id of that monitor:")
-        yield show_resource(incident, resource)
+        yield show_resource(data, resource)
         yield Phrase("Replace it with one that has a different interval:")
-        yield Command(pcs_command_prefix(incident, "op remove", resource, "ID"), "changes")
+        yield Command(pcs_command_prefix(data, "op remove", resource, "ID"), "changes")
         new_options = _options(monitor) | {"interval": f"{monitor.interval_ms // 1000 + 1}s"}
         yield Command(
-            f"{pcs_command_prefix(incident, 'op add', resource)} monitor {format_options(new_options)}", "changes"
+            f"{pcs_command_prefix(data, 'op add', resource)} monitor {format_options(new_options)}", "changes"
         )
 
 
-def _operation(incident: Incident, resource: str, name: str, interval_s: int | None) -> ConfiguredOperation | None:
+def _operation(data: ClusterData, resource: str, name: str, interval_s: int | None) -> ConfiguredOperation | None:
     """Return the configured operation. For a probe, return the monitor whose timeout it inherits."""
-    matching = _operations(incident, resource, name)
+    matching = _operations(data, resource, name)
     if interval_s is None:
         return matching[0] if len(matching) == 1 else None
     exact = next((operation for operation in matching if (operation.interval_ms or 0) // 1000 == interval_s), None)
@@ -135,8 +131,8 @@ def _operation(incident: Incident, resource: str, name: str, interval_s: int | N
     return exact
 
 
-def _operations(incident: Incident, resource: str, name: str) -> list[ConfiguredOperation]:
-    configured = resource_of(incident, resource)
+def _operations(data: ClusterData, resource: str, name: str) -> list[ConfiguredOperation]:
+    configured = resource_of(data, resource)
     if not configured:
         return []
     return [operation for operation in configured.operations if operation.name == name]

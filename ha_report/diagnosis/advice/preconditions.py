@@ -5,7 +5,7 @@ A symptom explains a failure that may be long past, but its commands must fit th
 
 from collections.abc import Callable, Mapping
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.nodes.drbd_status import drbd_connections
 from ha_report.history.drbd_health import cluster_resource_of
@@ -14,35 +14,35 @@ from ha_report.history.last_state import resource_location
 _Names = Mapping[str, str]
 
 
-def _is_not_running_there(incident: Incident, names: _Names) -> bool:
+def _is_not_running_there(data: ClusterData, names: _Names) -> bool:
     """Say whether the resource has not come to run on the node: the command would then hit the service itself."""
-    return "resource" not in names or names.get("node") not in resource_location(incident, names["resource"]).running
+    return "resource" not in names or names.get("node") not in resource_location(data, names["resource"]).running
 
 
-def _has_no_attached_disk(incident: Incident, names: _Names) -> bool:
+def _has_no_attached_disk(data: ClusterData, names: _Names) -> bool:
     disks = (
         row.disk
-        for node, row in drbd_connections(incident)
-        if node == names.get("node") and _drbd_name(incident, row.device) == names.get("drbd_resource")
+        for node, row in drbd_connections(data)
+        if node == names.get("node") and _drbd_name(data, row.device) == names.get("drbd_resource")
     )
-    return _is_not_running_there(incident, names) and all(disk in ("Diskless", None) for disk in disks)
+    return _is_not_running_there(data, names) and all(disk in ("Diskless", None) for disk in disks)
 
 
-def _drbd_name(incident: Incident, device: str) -> str:
+def _drbd_name(data: ClusterData, device: str) -> str:
     """Return the name of a device's DRBD resource, if it is known: /proc/drbd has only numbers."""
-    owner = cluster_resource_of(incident, device)
+    owner = cluster_resource_of(data, device)
     return owner.parameters.get("drbd_resource", device) if owner else device
 
 
-def _is_only_disk_and_unused(incident: Incident, names: _Names) -> bool:
+def _is_only_disk_and_unused(data: ClusterData, names: _Names) -> bool:
     """Say whether SBD has one disk, and nothing shows that any node can read it. Of several, some may be sound."""
     disks = names.get("sbd_device", names.get("devices", "")).replace(";", " ").replace(",", " ").split()
-    if len(disks) > 1 or any(facts.sbd_headers or facts.sbd_slots for _, facts in machine_facts(incident)):
+    if len(disks) > 1 or any(facts.sbd_headers or facts.sbd_slots for _, facts in machine_facts(data)):
         return False
-    return "resource" not in names or not resource_location(incident, names["resource"]).runs
+    return "resource" not in names or not resource_location(data, names["resource"]).runs
 
 
-PRECONDITIONS: dict[str, Callable[[Incident, _Names], bool]] = {
+PRECONDITIONS: dict[str, Callable[[ClusterData, _Names], bool]] = {
     "containers.remove_container": _is_not_running_there,
     "databases.remove_postgresql_lock": _is_not_running_there,
     "fence_devices.create_sbd_header": _is_only_disk_and_unused,

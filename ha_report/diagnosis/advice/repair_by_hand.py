@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from shlex import quote
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, parameters_of, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, between, results_of
 from ha_report.cluster.model.core import PROMOTED, OcfRc
@@ -37,20 +37,20 @@ class ManualRepair(NamedTuple):
 
 
 def _steps_while_stopped(
-    incident: Incident, resource: str, node: str | None, condition: str, *steps: ManualRepair
+    data: ClusterData, resource: str, node: str | None, condition: str, *steps: ManualRepair
 ) -> Iterator[str]:
     """Wrap `steps` in stopping the resource, verifying the stop, and starting it again.
 
     The steps must leave it stopped.
     """
-    top_resource = clone_of(incident, resource)
-    yield from _steps_to_stop_everywhere(incident, resource, condition)
+    top_resource = clone_of(data, resource)
+    yield from _steps_to_stop_everywhere(data, resource, condition)
     yield Phrase(
         "Continue only when this shows that {resource} is NOT running, and every other node is online or known to be off:",
         resource=resource,
     )
-    yield locate(incident, top_resource)
-    yield watch(incident)
+    yield locate(data, top_resource)
+    yield watch(data)
     for step in steps:
         if step.effect == "destroys":
             yield Phrase.joined([condition, step.sentence])
@@ -58,25 +58,25 @@ def _steps_while_stopped(
             yield step.sentence
         yield from (Command(text, step.effect, node) for text in step.texts)
     yield Phrase("Let the cluster run {resource} again:", resource=resource)
-    yield from start(incident, top_resource)
+    yield from start(data, top_resource)
 
 
-def _steps_to_stop_everywhere(incident: Incident, resource: str, condition: str) -> Iterator[str]:
+def _steps_to_stop_everywhere(data: ClusterData, resource: str, condition: str) -> Iterator[str]:
     step = Phrase(
         "This interrupts {resource} and everything that depends on it. Have the cluster stop it on all nodes:",
         resource=resource,
     )
     yield Phrase.joined([condition, step])
-    yield from stop(incident, clone_of(incident, resource))
+    yield from stop(data, clone_of(data, resource))
 
 
-def repair_file_system(incident: Incident, resource: str, node: str, device: str) -> Iterator[str]:
+def repair_file_system(data: ClusterData, resource: str, node: str, device: str) -> Iterator[str]:
     """Yield the steps to repair a file system; none if a node has mounted it."""
-    if resource_location(incident, resource).runs:
+    if resource_location(data, resource).runs:
         yield Phrase("{resource} is mounted now. Do not repair it while it is in use.", resource=resource)
         return
     yield from _steps_while_stopped(
-        incident,
+        data,
         resource,
         node,
         Phrase("Do this only if no node has it mounted, and you have backed up the device."),
@@ -86,14 +86,14 @@ def repair_file_system(incident: Incident, resource: str, node: str, device: str
     )
 
 
-def force_drbd_primary(incident: Incident, resource: str, node: str, drbd_resource: str) -> Iterator[str]:
+def force_drbd_primary(data: ClusterData, resource: str, node: str, drbd_resource: str) -> Iterator[str]:
     """Yield the steps to make a node primary, if the files show that no better copy is within reach."""
-    if not is_last_copy(incident, resource, node):
+    if not is_last_copy(data, resource, node):
         yield Phrase("Do not force a promotion while another node may have newer data.")
         return
     name = quote(drbd_resource)
     yield from _steps_while_stopped(
-        incident,
+        data,
         resource,
         node,
         Phrase("Do this only if the newer data of the other node is lost for good."),
@@ -107,21 +107,21 @@ def force_drbd_primary(incident: Incident, resource: str, node: str, drbd_resour
     )
 
 
-def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Iterator[str]:
+def recover_crashed_primary(data: ClusterData, resource: str, node: str) -> Iterator[str]:
     """Yield the steps for a crashed PostgreSQL primary whose data the agent (pgsqlms) rejects.
 
     It may recover only if the files show that no other node has taken its place.  A server in single-user mode
     recovers, takes no connections, and closes its data.  Source: postgres(1); `pgsql_start()` of PAF.
     """
-    location = resource_location(incident, resource)
+    location = resource_location(data, resource)
     is_known = location.every_node_known and not location.unknown and set(location.possibly) <= {node}
-    if node in location.running or not is_known or last_promoted_node(incident, resource) not in (node, None):
-        yield from rebuild_replica(incident, resource, node)
+    if node in location.running or not is_known or last_promoted_node(data, resource) not in (node, None):
+        yield from rebuild_replica(data, resource, node)
         return
-    configured = parameters_of(incident, resource) or {}
+    configured = parameters_of(data, resource) or {}
     pgdata = configured.get("pgdata") or "PGDATA"
     condition = Phrase("Do this only if no other node has been promoted since the crash.")
-    yield from _steps_to_stop_everywhere(incident, resource, condition)
+    yield from _steps_to_stop_everywhere(data, resource, condition)
     yield Phrase(
         "The status may still show it, because its stop fails. Continue only when this lists no server on each node:",
     )
@@ -129,15 +129,15 @@ def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Ite
     yield Phrase.joined([condition, Phrase("On {node}, start it only to run recovery. It exits when done:", node=node)])
     yield Command(f"runuser -u postgres -- postgres --single -D {quote(pgdata)} postgres </dev/null", "destroys", node)
     yield Phrase("Clean up, and let the cluster run {resource} again:", resource=resource)
-    yield cleanup(incident, resource, node)
-    yield from start(incident, clone_of(incident, resource))
+    yield cleanup(data, resource, node)
+    yield from start(data, clone_of(data, resource))
 
 
-def rebuild_replica(incident: Incident, resource: str, node: str) -> Iterator[str]:
+def rebuild_replica(data: ClusterData, resource: str, node: str) -> Iterator[str]:
     """Yield the step to give a PostgreSQL server a fresh copy of the primary's data; none if it is running."""
-    if node in resource_location(incident, resource).running:
+    if node in resource_location(data, resource).running:
         return
-    primary = next(iter(promoted_nodes(incident, resource)), None)
+    primary = next(iter(promoted_nodes(data, resource)), None)
     step = Phrase(
         "To follow the primary, {node} needs pg_rewind or a fresh copy. With PostgreSQL stopped on {node}, move its data"
         " directory aside and keep it. Then copy the data, and put back that node's own settings:",
@@ -147,13 +147,13 @@ def rebuild_replica(incident: Incident, resource: str, node: str) -> Iterator[st
         yield step
     else:
         yield Phrase.joined([Phrase("Do this only if another node is promoted."), step])
-    names = {"master_ip": primary or "ADDRESS", **_postgresql_settings(incident, resource)}
+    names = {"master_ip": primary or "ADDRESS", **_postgresql_settings(data, resource)}
     yield databases.COPY_POSTGRESQL_DATA.fill(**names).on(node)
 
 
-def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
+def keep_newest_data(data: ClusterData, resource: str) -> Iterator[str]:
     """Yield the steps to find out which PostgreSQL server has the latest changes, before any are lost."""
-    if promoted := promoted_nodes(incident, resource):
+    if promoted := promoted_nodes(data, resource):
         yield Phrase(
             "Leave {nodes} promoted: new changes are being written there. A former primary may have changes that it never"
             " sent, so save its data before pg_rewind or pg_basebackup. Compare the timelines and checkpoints:",
@@ -164,32 +164,32 @@ def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
             "Keep the data of every node, and promote none by hand. The node that was promoted last is the one to go on"
             " with. Compare the timelines first, and then the checkpoints:"
         )
-    yield databases.POSTGRESQL_DATA.fill(**_postgresql_settings(incident, resource)).on(Phrase("each node"))
+    yield databases.POSTGRESQL_DATA.fill(**_postgresql_settings(data, resource)).on(Phrase("each node"))
 
 
-def _postgresql_settings(incident: Incident, resource: str) -> dict[str, str]:
-    configured = parameters_of(incident, resource) or {}
+def _postgresql_settings(data: ClusterData, resource: str) -> dict[str, str]:
+    configured = parameters_of(data, resource) or {}
     if configured.get("datadir"):  # pgsqlms then has only the configuration in pgdata
         configured = {**configured, "pgdata": configured["datadir"]}
     return {name: configured[name] for name in ("master_ip", "pgdata", "pgdba", "system_user") if configured.get(name)}
 
 
-def steps_for_data(incident: Incident, failure: Failure) -> Iterator[str]:
+def steps_for_data(data: ClusterData, failure: Failure) -> Iterator[str]:
     """Yield what to do with the data of a PostgreSQL server that was the primary when it failed."""
-    if failure.agent_type in _POSTGRESQL and _was_promoted(incident, failure):
-        yield from keep_newest_data(incident, failure.resource)
+    if failure.agent_type in _POSTGRESQL and _was_promoted(data, failure):
+        yield from keep_newest_data(data, failure.resource)
 
 
-def _was_promoted(incident: Incident, failure: Failure) -> bool:
+def _was_promoted(data: ClusterData, failure: Failure) -> bool:
     """Say whether the failed instance was promoted, judging by its return code, the status or its last promotion."""
     if failure.rc in (OcfRc.RUNNING_PROMOTED, OcfRc.FAILED_PROMOTED):
         return True
-    instances = states_of(incident, failure.resource)
+    instances = states_of(data, failure.resource)
     if any(instance.role in PROMOTED and instance.failed and instance.node == failure.node for instance in instances):
         return True
     changes = [
         event.operation
-        for event in between(results_of(incident, failure.resource), 0, failure.time_us or END_OF_TIME)
+        for event in between(results_of(data, failure.resource), 0, failure.time_us or END_OF_TIME)
         if event.node == failure.node and event.operation in ("start", "promote", "demote") and event.rc == OcfRc.OK
     ]
     return changes[-1:] == ["promote"]

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from itertools import islice, pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.cluster.cluster_data import per_incident
+from ha_report.cluster.cluster_data import per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type, parents_of, resource_of
 from ha_report.cluster.model.core import base_name, looks_like_fence_device
 from ha_report.cluster.nodes.fence_devices import STORAGE_AGENTS
@@ -21,7 +21,7 @@ from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
 if TYPE_CHECKING:
-    from ha_report.cluster.cluster_data import Incident
+    from ha_report.cluster.cluster_data import ClusterData
     from ha_report.placement.cluster_model import ClusterModel
 
 _MAX_NAMED = 8
@@ -43,28 +43,28 @@ class _RestartGraph(NamedTuple):
     stopped: frozenset[str]  # when the files were gathered
 
 
-def is_fence_device(incident: Incident, resource: str) -> bool:
+def is_fence_device(data: ClusterData, resource: str) -> bool:
     """Say whether a resource is a fence device: by its agent, else by its use in a fencing or its name."""
-    if agent := agent_of(incident, resource):
+    if agent := agent_of(data, resource):
         return agent.startswith("stonith:")
-    return resource == "DEVICE" or looks_like_fence_device(resource) or resource in _devices_used_to_fence(incident)
+    return resource == "DEVICE" or looks_like_fence_device(resource) or resource in _devices_used_to_fence(data)
 
 
-@per_incident
-def _devices_used_to_fence(incident: Incident) -> frozenset[str]:
-    return frozenset(device for fencing in fencings(incident) for device in fencing.devices)
+@per_cluster
+def _devices_used_to_fence(data: ClusterData) -> frozenset[str]:
+    return frozenset(device for fencing in fencings(data) for device in fencing.devices)
 
 
-def restart_warning(incident: Incident, resource: str) -> Phrase | None:
+def restart_warning(data: ClusterData, resource: str) -> Phrase | None:
     """Return a warning that lists the services interrupted by a parameter change, or None if there are none."""
     name = base_name(resource)
-    if is_fence_device(incident, name):
-        return _unfencing_warning(incident, name)
-    graph = _restart_graph(incident)
+    if is_fence_device(data, name):
+        return _unfencing_warning(data, name)
+    graph = _restart_graph(data)
     if graph is not None and name in graph.stopped:
         return None
     is_in_graph = graph is not None and name in graph.primitives
-    dependents = _dependents(graph, name) if graph and is_in_graph else _later_in_group(incident, name)
+    dependents = _dependents(graph, name) if graph and is_in_graph else _later_in_group(data, name)
     others = list(islice(dependents, _MAX_NAMED + 1))
     if not is_in_graph or len(others) > _MAX_NAMED:
         names: str = Phrase("{resources}, with all dependent resources", resources=listed([name, *others[:_MAX_NAMED]]))
@@ -76,11 +76,11 @@ def restart_warning(incident: Incident, resource: str) -> Phrase | None:
     )
 
 
-def _unfencing_warning(incident: Incident, device: str) -> Phrase | None:
+def _unfencing_warning(data: ClusterData, device: str) -> Phrase | None:
     """Return the warning for a device that unfences; the restart of any other device interrupts no service."""
-    configured = resource_of(incident, device)
+    configured = resource_of(data, device)
     provides = configured.meta.get("provides") if configured else None
-    if provides != "unfencing" and agent_type(agent_of(incident, device)) not in STORAGE_AGENTS:
+    if provides != "unfencing" and agent_type(agent_of(data, device)) not in STORAGE_AGENTS:
         return None
     return Phrase(
         "After a change of {device}, the cluster unfences the nodes again. This interrupts all resources.",
@@ -88,8 +88,8 @@ def _unfencing_warning(incident: Incident, device: str) -> Phrase | None:
     )
 
 
-def _later_in_group(incident: Incident, name: str) -> Iterator[str]:
-    for group in parents_of(incident, name)[:1]:
+def _later_in_group(data: ClusterData, name: str) -> Iterator[str]:
+    for group in parents_of(data, name)[:1]:
         if group.kind == "group":
             yield from group.children[group.children.index(name) + 1 :]
 
@@ -106,14 +106,14 @@ def _dependents(graph: _RestartGraph, name: str) -> Iterator[str]:
                     yield restart.resource
 
 
-@per_incident
-def _restart_graph(incident: Incident) -> _RestartGraph | None:
+@per_cluster
+def _restart_graph(data: ClusterData) -> _RestartGraph | None:
     """Build the graph from the newest CIB, preferably one with a status section; None without a CIB."""
-    state = latest_evaluation(incident)
+    state = latest_evaluation(data)
     is_current = state is not None and state.time_us is None
     if state is None:
-        files = (StateFile(file, None, root) for file, read in incident.cibs.items() if (root := read()) is not None)
-        state = next((evaluate_cib(incident, file) for file in files), None)
+        files = (StateFile(file, None, root) for file, read in data.cibs.items() if (root := read()) is not None)
+        state = next((evaluate_cib(data, file) for file in files), None)
     if state is None:
         return None
     model = state.placement.cluster

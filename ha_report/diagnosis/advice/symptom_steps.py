@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.command_type import Command, concrete_values, fill_template, is_command
 from ha_report.diagnosis.advice.preconditions import PRECONDITIONS
@@ -21,7 +21,7 @@ _OTHER_MACHINES = {
 }
 
 
-def expand_steps(incident: Incident, steps: Iterable[Step], names: Mapping[str, str]) -> Iterator[str]:
+def expand_steps(data: ClusterData, steps: Iterable[Step], names: Mapping[str, str]) -> Iterator[str]:
     """Yield a symptom's steps with their placeholders filled in.
 
     A command is omitted if a value is missing or its precondition is not met, and so is a sentence that introduces
@@ -29,7 +29,7 @@ def expand_steps(incident: Incident, steps: Iterable[Step], names: Mapping[str, 
     """
     introduction: tuple[str, ...] = ()
     for step in steps:
-        lines = tuple(_expand_step(incident, step, names))
+        lines = tuple(_expand_step(data, step, names))
         if isinstance(step, str) and not isinstance(step, Command):
             introduction = lines if step.endswith(":") else ()
             if not introduction:
@@ -48,10 +48,10 @@ def command_of(step: CommandStep | Shell) -> Command:
     return Command(*commands()[step.name], node=_OTHER_MACHINES.get(step.name))
 
 
-def _expand_step(incident: Incident, step: Step, names: Mapping[str, str]) -> Iterable[str]:
+def _expand_step(data: ClusterData, step: Step, names: Mapping[str, str]) -> Iterable[str]:
     if isinstance(step, Advice):
-        return _call_advice(incident, step, names)
-    if isinstance(step, CommandStep) and step.name in PRECONDITIONS and not PRECONDITIONS[step.name](incident, names):
+        return _call_advice(data, step, names)
+    if isinstance(step, CommandStep) and step.name in PRECONDITIONS and not PRECONDITIONS[step.name](data, names):
         return ()
     if isinstance(step, CommandStep | Shell):
         return command_of(step).for_each_disk(names)
@@ -60,8 +60,8 @@ def _expand_step(incident: Incident, step: Step, names: Mapping[str, str]) -> It
     return (Phrase(step, **{name: value for name, value in names.items() if value}),)
 
 
-def _call_advice(incident: Incident, step: Advice, names: Mapping[str, str]) -> Iterable[str]:
+def _call_advice(data: ClusterData, step: Advice, names: Mapping[str, str]) -> Iterable[str]:
     """Call the advice function that a step names. The result is empty if an argument has a missing value."""
     values = [fill_template(argument, concrete_values(names)) for argument in step.arguments]
-    lines = None if None in values else getattr(advice, step.function)(incident, *values)
+    lines = None if None in values else getattr(advice, step.function)(data, *values)
     return (lines,) if isinstance(lines, str) else lines or ()

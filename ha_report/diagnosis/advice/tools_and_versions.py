@@ -3,7 +3,7 @@
 import re
 from typing import Literal
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.configuration import VersionFacts
 from ha_report.cluster.nodes.node_system import system_of
@@ -27,126 +27,126 @@ _TEXT_STATUS_FORMAT = "crm_mon-text"
 _PACKAGES: tuple[tuple[str, Shell], ...] = (("crmsh", "crm"), ("pcs", "pcs"))
 
 
-@per_incident
-def shells(incident: Incident) -> tuple[Shell, ...]:
+@per_cluster
+def shells(data: ClusterData) -> tuple[Shell, ...]:
     """Return the shells that this cluster uses, "crm" or "pcs"; both if it is not known."""
-    formats = {configuration.source_format for configuration in configurations(incident)}
+    formats = {configuration.source_format for configuration in configurations(data)}
     detected_shells = {shell for _, shell in _PACKAGES if shell in formats}
-    detected_shells |= {shell for package, shell in _PACKAGES if package_version(incident, package)}
+    detected_shells |= {shell for package, shell in _PACKAGES if package_version(data, package)}
     # Of the programs that print a status, only "pcs status" has the line "Cluster name".
     detected_shells |= {
-        "pcs" for snapshot in incident.snapshots if snapshot.format == _TEXT_STATUS_FORMAT and snapshot.cluster.name
+        "pcs" for snapshot in data.snapshots if snapshot.format == _TEXT_STATUS_FORMAT and snapshot.cluster.name
     }
-    if is_pacemaker_1_0(incident):
+    if is_pacemaker_1_0(data):
         return ("crm",)  # pcs came with 1.1
     if len(detected_shells) != 1:
-        detected_shells = _shells_in_use(incident) or detected_shells
-    return tuple(shell for _, shell in _PACKAGES if shell in detected_shells) or _shells_of_distribution(incident)
+        detected_shells = _shells_in_use(data) or detected_shells
+    return tuple(shell for _, shell in _PACKAGES if shell in detected_shells) or _shells_of_distribution(data)
 
 
-def _shells_in_use(incident: Incident) -> set[Shell]:
+def _shells_in_use(data: ClusterData) -> set[Shell]:
     """Return the shells that administrators ran through sudo."""
-    commands = (row.command for node in incident.nodes for row in system_of(incident, node.name).sudo_commands)
+    commands = (row.command for node in data.nodes for row in system_of(data, node.name).sudo_commands)
     programs = {command.partition(" ")[0].rpartition("/")[2] for command in commands}
     return {shell for _, shell in _PACKAGES if shell in programs}
 
 
-def _shells_of_distribution(incident: Incident) -> tuple[Shell, ...]:
+def _shells_of_distribution(data: ClusterData) -> tuple[Shell, ...]:
     """Return the shell that the distribution uses, by its name or the version of a package."""
-    text = _distribution_hints(incident)
+    text = _distribution_hints(data)
     if _RED_HAT.search(text):
         return ("pcs",)
     return ("crm",) if _SUSE.search(text) else ("crm", "pcs")
 
 
-def _distribution_hints(incident: Incident) -> str:
+def _distribution_hints(data: ClusterData) -> str:
     """Return the texts that can name the distribution: its own name, and the versions of the cluster's packages."""
-    files = [file.facts for file in incident.facts if isinstance(file.facts, VersionFacts)]
+    files = [file.facts for file in data.facts if isinstance(file.facts, VersionFacts)]
     versions = [
         version
         for facts in files
         for version in (facts.distribution, facts.packages.get("pacemaker"), facts.packages.get("corosync"))
     ]
     return "; ".join(
-        [*(version.version for version in versions if version), incident.cluster.versions.get("pacemaker", "")]
+        [*(version.version for version in versions if version), data.cluster.versions.get("pacemaker", "")]
     )
 
 
-def is_debian(incident: Incident) -> bool:
+def is_debian(data: ClusterData) -> bool:
     """Say whether the nodes are known to run Debian or Ubuntu."""
-    return _DEBIAN.search(_distribution_hints(incident)) is not None
+    return _DEBIAN.search(_distribution_hints(data)) is not None
 
 
-def is_suse(incident: Incident) -> bool:
+def is_suse(data: ClusterData) -> bool:
     """Say whether the nodes are known to run SUSE Linux."""
-    return _SUSE.search(_distribution_hints(incident)) is not None
+    return _SUSE.search(_distribution_hints(data)) is not None
 
 
-def package_manager(incident: Incident) -> str | None:
+def package_manager(data: ClusterData) -> str | None:
     """Return "apt", "yum" or "zypper"; None if the distribution is not known."""
     families = {"apt": _DEBIAN, "yum": _RED_HAT, "zypper": _SUSE}
-    return next((name for name, family in families.items() if family.search(_distribution_hints(incident))), None)
+    return next((name for name, family in families.items() if family.search(_distribution_hints(data))), None)
 
 
-@per_incident
-def has_systemd(incident: Incident) -> bool:
+@per_cluster
+def has_systemd(data: ClusterData) -> bool:
     """Say whether the nodes run systemd; True unless the distribution or the cluster's software is older than that."""
-    corosync = _parse_version(incident.cluster.versions.get("corosync", "")) or package_version(incident, "corosync")
-    stack = (incident.cluster.stack or "").lower()
+    corosync = _parse_version(data.cluster.versions.get("corosync", "")) or package_version(data, "corosync")
+    stack = (data.cluster.stack or "").lower()
     return not (
-        is_heartbeat(incident)
-        or not has_pacemaker(incident, 1, 1, 8)
+        is_heartbeat(data)
+        or not has_pacemaker(data, 1, 1, 8)
         or corosync[:1] == (1,)
         or "cman" in stack
         or "openais" in stack
-        or _BEFORE_SYSTEMD.search(_distribution_hints(incident))
+        or _BEFORE_SYSTEMD.search(_distribution_hints(data))
     )
 
 
-@per_incident
-def runs_pacemaker(incident: Incident) -> bool | None:
+@per_cluster
+def runs_pacemaker(data: ClusterData) -> bool | None:
     """Say whether the cluster runs Pacemaker.
 
     Return None if the files show only corosync, which other stacks also use.
     """
-    if pacemaker_version(incident) or incident.snapshots or incident.failed_operations or any(configurations(incident)):
+    if pacemaker_version(data) or data.snapshots or data.failed_operations or any(configurations(data)):
         return True
-    programs = _programs(incident)
+    programs = _programs(data)
     if not all(program and program.startswith(_NON_PACEMAKER_PROGRAMS) for program in programs):
         return True
     # Pacemaker is not installed, or this is Proxmox VE.
-    if package_version(incident, "corosync") or "pmxcfs" in programs:
+    if package_version(data, "corosync") or "pmxcfs" in programs:
         return False
     if any(program and program.startswith("corosync") for program in programs):
         return None
     return True
 
 
-@per_incident
-def _programs(incident: Incident) -> tuple[str | None, ...]:
+@per_cluster
+def _programs(data: ClusterData) -> tuple[str | None, ...]:
     """Return the programs that logged events, the latest first."""
-    return tuple(dict.fromkeys(event.program for event in reversed(incident.event_rows)))
+    return tuple(dict.fromkeys(event.program for event in reversed(data.event_rows)))
 
 
-def package_version(incident: Incident, package: str) -> tuple[int, ...]:
+def package_version(data: ClusterData, package: str) -> tuple[int, ...]:
     """Return the version of a package as numbers, such as (0, 10, 8); empty if it is not known."""
-    versions = (file.facts.packages.get(package) for file in incident.facts if isinstance(file.facts, VersionFacts))
+    versions = (file.facts.packages.get(package) for file in data.facts if isinstance(file.facts, VersionFacts))
     return next((_parse_version(version.version) for version in versions if version is not None), ())
 
 
-def pacemaker_version(incident: Incident) -> tuple[int, ...]:
+def pacemaker_version(data: ClusterData) -> tuple[int, ...]:
     """Return the version of Pacemaker as numbers, such as (2, 1, 5); empty if it is not known."""
-    return _parse_version(incident.cluster.versions.get("pacemaker", "")) or package_version(incident, "pacemaker")
+    return _parse_version(data.cluster.versions.get("pacemaker", "")) or package_version(data, "pacemaker")
 
 
-def has_pacemaker(incident: Incident, *version: int) -> bool:
+def has_pacemaker(data: ClusterData, *version: int) -> bool:
     """Say whether Pacemaker is at least `version`.
 
     If the version is unknown, assume the latest that fits the daemons' names.
     """
-    if installed_version := pacemaker_version(incident):
+    if installed_version := pacemaker_version(data):
         return installed_version >= version
-    programs = _programs(incident)
+    programs = _programs(data)
     daemon = next(
         (
             name
@@ -158,14 +158,14 @@ def has_pacemaker(incident: Incident, *version: int) -> bool:
     return daemon not in _VERSION_1_DAEMONS or version < (2,)
 
 
-def is_pacemaker_1_0(incident: Incident) -> bool:
+def is_pacemaker_1_0(data: ClusterData) -> bool:
     """Say whether this is Pacemaker 1.0, which lacks many options."""
-    return pacemaker_version(incident)[:2] == (1, 0)
+    return pacemaker_version(data)[:2] == (1, 0)
 
 
-def is_heartbeat(incident: Incident) -> bool:
+def is_heartbeat(data: ClusterData) -> bool:
     """Say whether the cluster stack is Heartbeat."""
-    stack = incident.cluster.stack
+    stack = data.cluster.stack
     return stack is not None and stack.lower() == "heartbeat"
 
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import is_address
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.node_network import ip_of, network_at
@@ -83,14 +83,14 @@ class Attempt(NamedTuple):
         )
 
 
-def attempt_of(incident: Incident, failure: Failure) -> Attempt:
+def attempt_of(data: ClusterData, failure: Failure) -> Attempt:
     """Collect what is known of a failed start of an address."""
-    texts = [text for event in lines_of_agent(incident, failure) for text in (agent_message(event), event.text)]
+    texts = [text for event in lines_of_agent(data, failure) for text in (agent_message(event), event.text)]
     parameters, network = (
-        parameters_at(incident, failure.resource, failure.time_us),
-        network_at(incident, failure.node, failure.time_us),
+        parameters_at(data, failure.resource, failure.time_us),
+        network_at(data, failure.node, failure.time_us),
     )
-    faults = start_faults(incident, failure.resource, network.node, failure.time_us) if network else ()
+    faults = start_faults(data, failure.resource, network.node, failure.time_us) if network else ()
     fault = next((fault for fault in faults if fault.kind in ("no-interface", *ROUTE_FAULT_KINDS)), None)
     had_segment = network is not None and bool(network.in_segment((parameters or {}).get("ip", "")))
     return Attempt(failure, "\n".join([*texts, failure.reason]), parameters, fault, had_segment)
@@ -112,15 +112,15 @@ def lacks_nic(attempt: Attempt) -> bool:
     return attempt.kind == "no-interface" and not NO_ROUTE.search(attempt.messages)
 
 
-def start_without_nic(incident: Incident, monitor: Failure) -> Failure | None:
+def start_without_nic(data: ClusterData, monitor: Failure) -> Failure | None:
     """Return the start, within a minute after the monitor `monitor`, that failed because the interface was missing."""
     if not is_address(monitor) or monitor.time_us is None:
         return None
     later_failures = (
         failure
-        for failure in failures_at(incident, monitor.resource, monitor.node)
+        for failure in failures_at(data, monitor.resource, monitor.node)
         if failure.time_us is not None
         and 0 <= failure.time_us - monitor.time_us <= ADDRESS_RESTARTED
         and may_be_findif(failure)
     )
-    return next((failure for failure in later_failures if lacks_nic(attempt_of(incident, failure))), None)
+    return next((failure for failure in later_failures if lacks_nic(attempt_of(data, failure))), None)

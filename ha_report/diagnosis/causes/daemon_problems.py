@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     MAX_TEXT_LENGTH,
@@ -71,49 +71,49 @@ class DaemonProblem(NamedTuple):
         return self.events[-1].time_us
 
 
-@per_incident
-def daemon_problems(incident: Incident) -> tuple[DaemonProblem, ...]:
+@per_cluster
+def daemon_problems(data: ClusterData) -> tuple[DaemonProblem, ...]:
     """Return the problems that daemons report, in order of time, without those that follow from another one."""
-    problems = [problem for problem in _reported_problems(incident) if not _is_expected(incident, problem)]
+    problems = [problem for problem in _reported_problems(data) if not _is_expected(data, problem)]
     causes = {id(problem): _explaining_problems(problem, problems) for problem in problems}
     kept = [_with_consequences(problem, problems, causes) for problem in problems if not causes[id(problem)]]
     return tuple(sorted(kept, key=lambda problem: END_OF_TIME if problem.first_us is None else problem.first_us))
 
 
-def possible_problem_reports(incident: Incident) -> list[Event]:
+def possible_problem_reports(data: ClusterData) -> list[Event]:
     """Return the lines that can report a problem: warnings and worse, and lines of programs that log no level."""
-    return [event for event in incident.event_rows if _may_report_problem(event)]
+    return [event for event in data.event_rows if _may_report_problem(event)]
 
 
 def _may_report_problem(event: Event) -> bool:
     return event.level in _PROBLEM_LEVELS or event.kind in _PROBLEM_KINDS or event.program == "corosync"
 
 
-def _site_symptom_events(incident: Incident) -> Iterator[Event]:
+def _site_symptom_events(data: ClusterData) -> Iterator[Event]:
     """Yield the remaining events that match a site's own symptom; those apply at every log level."""
     symptoms = [symptom for symptom in active_site().symptoms if symptom.programs]
     if not symptoms:
         return
-    for event in incident.event_rows:
+    for event in data.event_rows:
         if not _may_report_problem(event) and any(
             event.program in symptom.programs and symptom.search(event.text[:MAX_TEXT_LENGTH]) for symptom in symptoms
         ):
             yield event
 
 
-def _reported_problems(incident: Incident) -> list[DaemonProblem]:
+def _reported_problems(data: ClusterData) -> list[DaemonProblem]:
     """Return all reported problems, with equal reports of a node merged."""
     groups: dict[tuple[object, ...], list[Event]] = defaultdict(list)
     first_matches: dict[tuple[object, ...], tuple[Symptom, Mapping[str, str]]] = {}
     counts_by_kind: dict[tuple[str, str | None], int] = defaultdict(int)
     for event in (
-        *possible_problem_reports(incident),
-        *failed_unit_events(incident),
-        *_site_symptom_events(incident),
-        *_other_pasted_lines(incident),
+        *possible_problem_reports(data),
+        *failed_unit_events(data),
+        *_site_symptom_events(data),
+        *_other_pasted_lines(data),
     ):
         match = symptom_of(event.program, event.text[:MAX_TEXT_LENGTH])
-        if match is None or _was_retried(incident, event) or is_about_other_unit(incident, event.program, event.text):
+        if match is None or _was_retried(data, event) or is_about_other_unit(data, event.program, event.text):
             continue
         symptom, names = match
         kind = symptom.id, event.writer
@@ -124,20 +124,20 @@ def _reported_problems(incident: Incident) -> list[DaemonProblem]:
                 key = (*kind, "others")
         groups[key].append(event)
         first_matches.setdefault(key, match)
-    return [_build_problem(incident, *first_matches[key], _deduplicated(events)) for key, events in groups.items()]
+    return [_build_problem(data, *first_matches[key], _deduplicated(events)) for key, events in groups.items()]
 
 
-def _was_retried(incident: Incident, event: Event) -> bool:
+def _was_retried(data: ClusterData, event: Event) -> bool:
     """Say whether sbd only waited for its disk at boot: Pacemaker, which starts after it, followed."""
     if not has_time_and_writer(event) or "otherwise retrying" not in event.text:
         return False
-    starts = between(written_by(incident, event.writer, ("stack-started",)), event.time_us, event.time_us + LATEST_JOIN)
+    starts = between(written_by(data, event.writer, ("stack-started",)), event.time_us, event.time_us + LATEST_JOIN)
     return any(start.program == "pacemakerd" for start in starts)
 
 
-def _other_pasted_lines(incident: Incident) -> Iterator[Event]:
+def _other_pasted_lines(data: ClusterData) -> Iterator[Event]:
     """Yield the pasted lines that no parser keeps, such as warnings."""
-    for pasted in unresolved_lines(incident):
+    for pasted in unresolved_lines(data):
         line = pasted.line
         if pasted.writer and pasted.event is None and not _LOW_LEVEL.search(line.text):
             unknown = dict.fromkeys(Event._fields)
@@ -148,13 +148,13 @@ def _other_pasted_lines(incident: Incident) -> Iterator[Event]:
 
 
 def _build_problem(
-    incident: Incident, symptom: Symptom, names: Mapping[str, str], events: tuple[Event, ...]
+    data: ClusterData, symptom: Symptom, names: Mapping[str, str], events: tuple[Event, ...]
 ) -> DaemonProblem:
     writer = events[0].writer
     if "nodeid" in names:
         number = names["nodeid"]
-        names = {**names, "peer": node_names(incident).get(number) or label_for_node_id(number)}
-    return DaemonProblem(symptom, writer, names, events, _next_successful_start(incident, events[-1]))
+        names = {**names, "peer": node_names(data).get(number) or label_for_node_id(number)}
+    return DaemonProblem(symptom, writer, names, events, _next_successful_start(data, events[-1]))
 
 
 def _deduplicated(events: Iterable[Event]) -> tuple[Event, ...]:
@@ -168,10 +168,10 @@ def _deduplicated(events: Iterable[Event]) -> tuple[Event, ...]:
     return tuple(sorted(kept, key=lambda event: END_OF_TIME if event.time_us is None else event.time_us))
 
 
-def _is_expected(incident: Incident, problem: DaemonProblem) -> bool:
+def _is_expected(data: ClusterData, problem: DaemonProblem) -> bool:
     """Say whether a healthy cluster also logs the problem, or the finding for a lost node covers it."""
     symptom = problem.symptom
-    excusing_events = events_of(incident, *symptom.expected_near) if symptom.expected_near else []
+    excusing_events = events_of(data, *symptom.expected_near) if symptom.expected_near else []
     dated_texts = {
         event.text for event in problem.events if event.time_us is not None
     }  # `systemctl status` repeats them
@@ -181,22 +181,22 @@ def _is_expected(incident: Incident, problem: DaemonProblem) -> bool:
         if event.time_us is not None or not excusing_events or event.text not in dated_texts
     )
     unexpected = [event for event in reports if not _is_near(excusing_events, event)]
-    if len(unexpected) < symptom.least or (symptom.down == DAEMON_DOWN and _kept_running(incident, problem.events[-1])):
+    if len(unexpected) < symptom.least or (symptom.down == DAEMON_DOWN and _kept_running(data, problem.events[-1])):
         return True
     return symptom.departure and any(
         abs(departure.time_us - event.time_us) <= START_OR_STOP_NOTICED
-        for departure in departures(incident)
+        for departure in departures(data)
         for event in problem.events
         if event.time_us is not None
     )
 
 
-def _kept_running(incident: Incident, report: Event) -> bool:
+def _kept_running(data: ClusterData, report: Event) -> bool:
     """Say whether a process that reported a fatal error nevertheless joined the cluster and kept running."""
     if not has_time_and_writer(report) or report.pid is None:
         return False
     kinds = ("membership", "dc-set", "stack-stopped")
-    soon = between(written_by(incident, report.writer, kinds), report.time_us, report.time_us + DAEMON_REACTION_TIME)
+    soon = between(written_by(data, report.writer, kinds), report.time_us, report.time_us + DAEMON_REACTION_TIME)
     later = [event for event in soon if event.file == report.file and event.line > report.line]
     return any(event.pid == report.pid for event in later) and all(event.kind != "stack-stopped" for event in later)
 
@@ -272,17 +272,15 @@ def _disk_of_servant(program: str | None, text: str) -> dict[str, str]:
     return {"disk": match[1]} if match else {}
 
 
-def _next_successful_start(incident: Incident, last: Event) -> TimedEvent | None:
+def _next_successful_start(data: ClusterData, last: Event) -> TimedEvent | None:
     """Return the node's first successful cluster start after `last`."""
     if last.time_us is None:
         return None
-    later = timed_between(events_of(incident, "stack-started"), last.time_us + 1, END_OF_TIME)
-    return next(
-        (event for event in later if event.writer == last.writer and _joined_cluster_after(incident, event)), None
-    )
+    later = timed_between(events_of(data, "stack-started"), last.time_us + 1, END_OF_TIME)
+    return next((event for event in later if event.writer == last.writer and _joined_cluster_after(data, event)), None)
 
 
-def _joined_cluster_after(incident: Incident, start: TimedEvent) -> bool:
-    reports = events_of(incident, "membership", "node-state", "controller-state")
+def _joined_cluster_after(data: ClusterData, start: TimedEvent) -> bool:
+    reports = events_of(data, "membership", "node-state", "controller-state")
     joined = between(reports, start.time_us, start.time_us + LATEST_JOIN)
     return any(event.writer == start.writer for event in joined)

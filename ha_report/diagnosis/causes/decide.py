@@ -1,6 +1,6 @@
 """Chooses the cause of a trouble."""
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.service_names import VENDOR_AGENTS
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, ProgramMessage
 from ha_report.diagnosis.causes.node_causes import node_causes
@@ -41,41 +41,41 @@ PRECEDENCE = (
 
 
 def decide(
-    incident: Incident, trouble: Trouble, result: Cause, match: FoundSymptom | None = None, nodes: str | None = None
+    data: ClusterData, trouble: Trouble, result: Cause, match: FoundSymptom | None = None, nodes: str | None = None
 ) -> Decision:
     """Return the cause of a trouble.
 
     `result` is the rule's own conclusion, `match` the row that triggered the rule, and `nodes` all nodes with the trouble.
     """
-    match = match or symptom_for(incident, trouble)
+    match = match or symptom_for(data, trouble)
     is_vendor_instance = trouble.failure is not None and trouble.agent_type in VENDOR_AGENTS
     if is_vendor_instance:
         from ha_report.diagnosis.causes import vendor_causes  # noqa: PLC0415 - only for SAP and databases
 
-        match = vendor_causes.deciding_symptom(incident, trouble, match)
-    row, candidates = row_cause(incident, trouble, match, result, nodes) if match else (None, [])
-    said = testimony_of(incident, trouble, row or result)
+        match = vendor_causes.deciding_symptom(data, trouble, match)
+    row, candidates = row_cause(data, trouble, match, result, nodes) if match else (None, [])
+    said = testimony_of(data, trouble, row or result)
     of_instance: list[Cause] = []
     if is_vendor_instance:
-        said = vendor_causes.with_deciding_error(incident, trouble, said, row)
-        of_instance += vendor_causes.instance_causes(incident, trouble, row or result)
+        said = vendor_causes.with_deciding_error(data, trouble, said, row)
+        of_instance += vendor_causes.instance_causes(data, trouble, row or result)
     if row and said.headline and row.kind is CauseKind.ROW and row.confidence != CERTAIN:
         row = row._replace(basis=Basis.NONE)  # the service gives another reason
-    probed = probed_causes(incident, trouble, said.to_explain)
+    probed = probed_causes(data, trouble, said.to_explain)
     ending = next((cause for cause in probed if cause.kind is CauseKind.ENDING), row or result)
     has_reason = any(map(is_service_reason, said.quoted)) or (row is not None and not row.restates)
     offers = [
         result,
         row,
         *candidates,
-        *node_causes(incident, trouble, has_symptom=row is not None),
+        *node_causes(data, trouble, has_symptom=row is not None),
         *probed,
         *of_instance,
         _quotation(ending, said.headline),
-        _earlier_cause(incident, trouble, result),
+        _earlier_cause(data, trouble, result),
     ]
     if not has_reason:
-        offers.append(preceding_job_cause(incident, trouble))
+        offers.append(preceding_job_cause(data, trouble))
     considered = tuple(filter(None, offers))
     return Decision(
         trouble=trouble,
@@ -100,12 +100,12 @@ def _quotation(ending: Cause, message: ProgramMessage | None) -> Cause | None:
     return ending._replace(kind=CauseKind.MESSAGE, basis=Basis.QUOTED, message=message)
 
 
-def _earlier_cause(incident: Incident, trouble: Trouble, result: Cause) -> Cause | None:
+def _earlier_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause | None:
     """Return the cause of the failure that led to this one: a service that is in trouble often cannot stop, either."""
-    earlier = failure_before(incident, trouble)
+    earlier = failure_before(data, trouble)
     if earlier is None or result.confidence == CERTAIN:
         return None
-    cause = decide(incident, earlier, Cause(CauseKind.RULE, Basis.NONE, POSSIBLE, "")).cause
+    cause = decide(data, earlier, Cause(CauseKind.RULE, Basis.NONE, POSSIBLE, "")).cause
     if cause.rests_on_rule or cause.restates or cause.confidence == POSSIBLE:
         return None
     basis, clause = Basis.QUOTED, Phrase("it had just failed its monitor")

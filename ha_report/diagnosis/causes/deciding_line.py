@@ -3,7 +3,7 @@
 The earliest is preferred, since later errors are usually consequences. A lead proves nothing, so reports only quote it.
 """
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.operations.failed_and_healthy_periods import baseline_period, good_periods
 from ha_report.cluster.time_tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
@@ -49,13 +49,13 @@ _GENERIC_EXIT = lazy_compile(
 )
 
 
-@per_incident
-def leads_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]:
+@per_cluster
+def leads_of(data: ClusterData, trouble: Trouble) -> tuple[ProgramMessage, ...]:
     """Return the distinct serious, specific and new lines of a trouble, best first."""
-    lines = messages_of(incident, trouble)
-    if was_ended_from_outside(incident, trouble):
+    lines = messages_of(data, trouble)
+    if was_ended_from_outside(data, trouble):
         lines = tuple(line for line in lines if line.origin is MessageOrigin.KERNEL)
-    if trouble.operation == "monitor" and trouble.rc == OcfRc.NOT_RUNNING and not service_end(incident, trouble):
+    if trouble.operation == "monitor" and trouble.rc == OcfRc.NOT_RUNNING and not service_end(data, trouble):
         lines = tuple(line for line in lines if not _CLIENT_REQUEST.search(line.words))
     if trouble.kind is TroubleKind.LOST_NODE:  # an ordinary program does not bring a machine down
         lines = tuple(line for line in lines if line.origin is not MessageOrigin.BYSTANDER)
@@ -65,9 +65,9 @@ def leads_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]
     ]
     routine = set()
     if any(line.origin is not MessageOrigin.AGENT for line in serious):
-        routine = _routine_messages(incident, trouble)
+        routine = _routine_messages(data, trouble)
     leads_by_text: dict[str, ProgramMessage] = {}
-    demoted_lines |= _unrelated_lines(incident, trouble, serious)
+    demoted_lines |= _unrelated_lines(data, trouble, serious)
     for line in sorted(serious, key=lambda line: _lead_sort_key(line, demoted_lines)):
         if without_varying_numbers(line.words) not in routine:
             leads_by_text.setdefault(without_varying_numbers(line.words), line)
@@ -77,12 +77,12 @@ def leads_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]
     )
     if has_service_lead:
         return tuple(leads_by_text.values())
-    return *_exit_message(incident, trouble), *leads_by_text.values()
+    return *_exit_message(data, trouble), *leads_by_text.values()
 
 
-def _unrelated_lines(incident: Incident, trouble: Trouble, lines: list[ProgramMessage]) -> set[ProgramMessage]:
+def _unrelated_lines(data: ClusterData, trouble: Trouble, lines: list[ProgramMessage]) -> set[ProgramMessage]:
     """Return the lines to rank last: the service kept running after them, or a similarly named program wrote them."""
-    end = service_end(incident, trouble)
+    end = service_end(data, trouble)
     service_lines = [line for line in lines if line.origin is MessageOrigin.SERVICE and line.level < LogLevel.FATAL]
     early = (line for line in service_lines if end and line.time_us < end.time_us - TIMEOUT_REACTION)
     return {
@@ -97,18 +97,18 @@ def _is_from_similar_name(trouble: Trouble, line: ProgramMessage) -> bool:
     return "-" in line.speaker and line.speaker[0] not in "/(" and line.speaker.lower() not in trouble.speakers
 
 
-def _exit_message(incident: Incident, trouble: Trouble) -> list[ProgramMessage]:
+def _exit_message(data: ClusterData, trouble: Trouble) -> list[ProgramMessage]:
     """Return the last new line of a service that exited with an error, whatever its wording and level."""
-    end = service_end(incident, trouble)
+    end = service_end(data, trouble)
     if end is None or end.by is not EndedBy.ERROR:
         return []
-    service_lines = (line for line in messages_of(incident, trouble) if line.origin is MessageOrigin.SERVICE)
+    service_lines = (line for line in messages_of(data, trouble) if line.origin is MessageOrigin.SERVICE)
     last = [
         line._replace(is_exit_message=True)
         for line in service_lines
         if line.speaker not in ("", "systemd") and abs(line.time_us - end.time_us) <= SECOND and " " in line.words
         if not (reports_success(line.words) or _GENERIC_EXIT.match(line.words) or _is_from_similar_name(trouble, line))
-        if without_varying_numbers(line.words) not in _routine_messages(incident, trouble)
+        if without_varying_numbers(line.words) not in _routine_messages(data, trouble)
     ]
     specific = [line for line in last if not _is_summary(line)]
     errors = [line for line in specific if is_complaint(line.words) or clarity(line.words) >= Clarity.REASON]
@@ -119,17 +119,17 @@ def _is_summary(line: ProgramMessage) -> bool:
     return _SUMMARY.search(line.words) is not None and clarity(line.words) < Clarity.EVENT
 
 
-def deciding_line(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
+def deciding_line(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:
     """Return the most specific new error of the service itself, unless it says that it carried on."""
-    line = next((line for line in leads_of(incident, trouble) if line.origin is MessageOrigin.SERVICE), None)
+    line = next((line for line in leads_of(data, trouble) if line.origin is MessageOrigin.SERVICE), None)
     if (
         trouble.operation == "start"
         and (line is None or line.clarity < Clarity.REASON)
-        and not last_progress(incident, trouble)
+        and not last_progress(data, trouble)
     ):
         service_lines = [
             message
-            for message in messages_of(incident, trouble)
+            for message in messages_of(data, trouble)
             if message.origin is MessageOrigin.SERVICE and message.speaker != "systemd" and message.words
         ]
         line = next(
@@ -191,33 +191,33 @@ def _lead_sort_key(line: ProgramMessage, demoted_lines: set[ProgramMessage]) -> 
     )
 
 
-@per_incident
-def _routine_messages(incident: Incident, trouble: Trouble) -> set[str]:
+@per_cluster
+def _routine_messages(data: ClusterData, trouble: Trouble) -> set[str]:
     """Return the normalized messages that were also logged during normal operation."""
-    periods = good_periods(incident, trouble.failure) if trouble.failure else []
+    periods = good_periods(data, trouble.failure) if trouble.failure else []
     return {
         without_varying_numbers(line.words)
         for node, period in periods
-        for line in messages_in(incident, trouble, node, period)
+        for line in messages_in(data, trouble, node, period)
     }
 
 
-def irrelevant_messages(incident: Incident, trouble: Trouble) -> set[str]:
+def irrelevant_messages(data: ClusterData, trouble: Trouble) -> set[str]:
     """Return the normalized messages that explain nothing: they are routine, or the service continued after them."""
-    lines = messages_of(incident, trouble)
-    progress = last_progress(incident, trouble) if trouble.timed_out else None
+    lines = messages_of(data, trouble)
+    progress = last_progress(data, trouble) if trouble.timed_out else None
     survived_lines = {
         *_lines_followed_by_success(lines),
         *(line for line in lines if progress and line.time_us < progress.time_us),
     }
     remaining = {without_varying_numbers(line.words) for line in lines if line not in survived_lines}
-    return _routine_messages(incident, trouble) | (
+    return _routine_messages(data, trouble) | (
         {without_varying_numbers(line.words) for line in survived_lines} - remaining
     )
 
 
 def concurrent_error(
-    incident: Incident, node: str | None, first_us: int | None, last_us: int | None
+    data: ClusterData, node: str | None, first_us: int | None, last_us: int | None
 ) -> ProgramMessage | None:
     """Return a new error of another program that accompanies a lasting problem from its first report to its last."""
     if first_us is None or last_us is None or last_us - first_us < LASTING_TROUBLE:
@@ -226,7 +226,7 @@ def concurrent_error(
         baseline_period(first_us),
         *(TimeRange(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us)),
     )
-    earlier, at_first, at_last = (system_messages(incident, node, period, frozenset()) for period in periods)
+    earlier, at_first, at_last = (system_messages(data, node, period, frozenset()) for period in periods)
     new_messages = {without_varying_numbers(line.words) for line in at_last} - {
         without_varying_numbers(line.words) for line in earlier
     }
@@ -235,26 +235,26 @@ def concurrent_error(
     )
 
 
-def has_given_up(incident: Incident, trouble: Trouble) -> bool:
+def has_given_up(data: ClusterData, trouble: Trouble) -> bool:
     """Say whether the service or its agent logged an error that waiting cannot fix, and made no progress afterwards."""
     if trouble.operation not in ("start", "promote"):
         return False  # a running service logs errors, and goes on
     reasons = [
         line
-        for line in leads_of(incident, trouble)
+        for line in leads_of(data, trouble)
         if line.origin <= MessageOrigin.AGENT and line.clarity is Clarity.REASON and not _NOT_READY.search(line.words)
     ]
-    progress = last_progress(incident, trouble)
+    progress = last_progress(data, trouble)
     return any(progress is None or line.time_us >= progress.time_us for line in reasons)
 
 
-def is_stuck(incident: Incident, trouble: Trouble) -> bool:
+def is_stuck(data: ClusterData, trouble: Trouble) -> bool:
     """Say whether more time would not have helped a start: the service gave up, or wrote lines and then made no progress."""
-    if has_given_up(incident, trouble):
+    if has_given_up(data, trouble):
         return True
-    logged = messages_in(incident, trouble, trouble.node, trouble.period) if trouble.period else []
+    logged = messages_in(data, trouble, trouble.node, trouble.period) if trouble.period else []
     has_logged = any(line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in logged)
-    return trouble.operation == "start" and has_logged and last_progress(incident, trouble) is None
+    return trouble.operation == "start" and has_logged and last_progress(data, trouble) is None
 
 
 def reports_progress(words: str) -> bool:
@@ -262,14 +262,14 @@ def reports_progress(words: str) -> bool:
     return _PROGRESS.search(words) is not None
 
 
-def last_progress(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
+def last_progress(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:
     """Return the service's last sign of progress in the second half of the operation: a work report, or a new harmless line."""
     if (period := trouble.period) is None:
         return None
     middle_us = (period.begin_us + period.end_us) // 2
     lines = [
         line
-        for line in messages_in(incident, trouble, trouble.node, period)  # the passage lacks the repeats
+        for line in messages_in(data, trouble, trouble.node, period)  # the passage lacks the repeats
         if line.origin is MessageOrigin.SERVICE and line.speaker != "systemd"
     ]
     early = {without_varying_numbers(line.words) for line in lines if line.time_us < middle_us}

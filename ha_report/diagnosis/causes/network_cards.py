@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.causes.pasted_lines import unresolved_lines
@@ -85,16 +85,14 @@ class CardFault(NamedTuple):
         )
 
 
-def card_fault(incident: Incident, node: str | None, time_us: int | None) -> CardFault | None:
+def card_fault(data: ClusterData, node: str | None, time_us: int | None) -> CardFault | None:
     """Return the most serious network card fault that the kernel of `node` logged around `time_us`."""
-    return _most_serious(system_lines(incident, node, time_us, _KERNEL_FAULT))
+    return _most_serious(system_lines(data, node, time_us, _KERNEL_FAULT))
 
 
-def pasted_card_fault(incident: Incident) -> CardFault | None:
+def pasted_card_fault(data: ClusterData) -> CardFault | None:
     """Return the most serious network card fault in the pasted lines of one node, regardless of time."""
-    lines = [
-        line for line in unresolved_lines(incident) if line.is_made_by_daemon or _KERNEL_FAULT.search(line.line.text)
-    ]
+    lines = [line for line in unresolved_lines(data) if line.is_made_by_daemon or _KERNEL_FAULT.search(line.line.text)]
     nodes = {line.node for line in lines} - {None}
     kernel_lines = sorted((line.line for line in lines if not line.is_made_by_daemon), key=lambda line: line.line)
     worst_fault = _most_serious(kernel_lines) if len(nodes) <= 1 else None

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import COMMAND, PACKAGE
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import between, events_of, quotes, timed_between
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Panic
@@ -48,7 +48,7 @@ _DISRUPTIVE_PROGRAM = lazy_compile(
 )
 
 
-def node_causes(incident: Incident, trouble: Trouble, *, has_symptom: bool) -> list[Cause]:
+def node_causes(data: ClusterData, trouble: Trouble, *, has_symptom: bool) -> list[Cause]:
     """Return the possible causes of a node's absence, the most direct first.
 
     How the machine went down takes precedence over a known symptom, which takes precedence over the circumstances of
@@ -56,13 +56,13 @@ def node_causes(incident: Incident, trouble: Trouble, *, has_symptom: bool) -> l
     """
     if not isinstance(trouble, NodeTrouble):
         return []
-    causes = list(_ending_causes(incident, trouble))
+    causes = list(_ending_causes(data, trouble))
     if trouble.episode and trouble.episode.departure.kind != "shutdown" and not has_symptom:
-        causes += _loss_causes(incident, trouble.episode)
+        causes += _loss_causes(data, trouble.episode)
     return causes
 
 
-def _ending_causes(incident: Incident, trouble: NodeTrouble) -> Iterator[Cause]:
+def _ending_causes(data: ClusterData, trouble: NodeTrouble) -> Iterator[Cause]:
     node, end, request, time_us = trouble.node, trouble.boot_end, trouble.request, trouble.time_us
     if request and request.reason:
         yield Cause(
@@ -73,23 +73,23 @@ def _ending_causes(incident: Incident, trouble: NodeTrouble) -> Iterator[Cause]:
             sources=distinct_sources(*request.sources),
             culprit=request.reason,
         )
-    elif panic := _panic_at(incident, node, time_us, end):
+    elif panic := _panic_at(data, node, time_us, end):
         yield _panic_cause(node, panic)
     elif end and end.how is ShutdownKind.WATCHDOG:
         yield _watchdog_cause(end)
 
 
-def _panic_at(incident: Incident, node: str, time_us: int, end: BootEnd | None) -> Panic | None:
-    return end.panic if end else panic_of(incident, node, time_us, time_us)
+def _panic_at(data: ClusterData, node: str, time_us: int, end: BootEnd | None) -> Panic | None:
+    return end.panic if end else panic_of(data, node, time_us, time_us)
 
 
-def _loss_causes(incident: Incident, episode: Episode) -> Iterator[Cause]:
+def _loss_causes(data: ClusterData, episode: Episode) -> Iterator[Cause]:
     node, noticed_us = episode.node, episode.departure.time_us
     if stall := episode.stall:
         yield _stall_cause(
-            incident, stall, Phrase("it was frozen {length}", length=stall_duration_phrase(stall)), WHY_FROZEN
+            data, stall, Phrase("it was frozen {length}", length=stall_duration_phrase(stall)), WHY_FROZEN
         )
-    if card := card_fault(incident, node, episode.fact.time_us) or card_fault(incident, node, noticed_us):
+    if card := card_fault(data, node, episode.fact.time_us) or card_fault(data, node, noticed_us):
         sources = tuple(Source(line.file, line.line) for line in card.lines)
         yield Cause(
             CauseKind.MACHINE, Basis.CONFIRMED, CERTAIN, card.fault, sources=sources, fix=card.remedy, culprit=card.nic
@@ -104,29 +104,29 @@ def _loss_causes(incident: Incident, episode: Episode) -> Iterator[Cause]:
         missed = Phrase(
             "{writer} missed the messages from {node}, which may have been healthy.", writer=stall.node, node=node
         )
-        yield _stall_cause(incident, stall, clause, Phrase.joined([missed, WHY_FROZEN]))
+        yield _stall_cause(data, stall, clause, Phrase.joined([missed, WHY_FROZEN]))
 
 
-def _stall_cause(incident: Incident, stall: Fact, clause: str, cause: str) -> Cause:
+def _stall_cause(data: ClusterData, stall: Fact, clause: str, cause: str) -> Cause:
     return Cause(
         CauseKind.MACHINE,
         Basis.CONFIRMED,
         CERTAIN,
         clause,
         cause,
-        parts=token_timeout_parts(incident, stall.node, stall.time_us),
+        parts=token_timeout_parts(data, stall.node, stall.time_us),
         sources=stall.sources,
-        fix=tuple(stall_steps(incident, stall.node or "", stall_seconds(stall), stall.time_us)),
+        fix=tuple(stall_steps(data, stall.node or "", stall_seconds(stall), stall.time_us)),
         culprit=f"stall of {stall.node}",
     )
 
 
-def token_timeout_parts(incident: Incident, node: str | None, time_us: int | None = None) -> tuple[Part, ...]:
+def token_timeout_parts(data: ClusterData, node: str | None, time_us: int | None = None) -> tuple[Part, ...]:
     """Return the setting that decides whether a pause of a node is too long, if a file has it."""
-    timeout = token_timeout_at(incident, node, time_us)
+    timeout = token_timeout_at(data, node, time_us)
     if not timeout:
         return ()
-    return (Part(Aspect.CAUSE, timeout.sentence, quotes(incident, [timeout.source])),)
+    return (Part(Aspect.CAUSE, timeout.sentence, quotes(data, [timeout.source])),)
 
 
 def _panic_cause(node: str, panic: Panic) -> Cause:
@@ -198,22 +198,20 @@ class Suspect(NamedTuple):
     is_firewall: bool
 
 
-def links_down_us(incident: Incident, time_us: int) -> int:
+def links_down_us(data: ClusterData, time_us: int) -> int:
     """Return when the links went down, given when the cluster reported the loss after its token and consensus timeouts."""
-    events = timed_between(events_of(incident, "link-lost"), time_us - LONGEST_TOKEN, time_us)
+    events = timed_between(events_of(data, "link-lost"), time_us - LONGEST_TOKEN, time_us)
     if not events:
         return time_us
     last_us = events[-1].time_us
     return between(events, last_us - LINK_REPORTED, last_us)[0].time_us
 
 
-def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> Suspect | None:
+def suspect_of_loss(data: ClusterData, nodes: Iterable[str], time_us: int) -> Suspect | None:
     """Return the last package change or disruptive command on one of the nodes, shortly before the links went down."""
-    down_us, names = links_down_us(incident, time_us), set(nodes)
+    down_us, names = links_down_us(data, time_us), set(nodes)
     recent = (
-        change
-        for change in reversed(changes_of(incident))
-        if down_us - LINK_DETECTION_TIME <= change.time_us <= down_us
+        change for change in reversed(changes_of(data)) if down_us - LINK_DETECTION_TIME <= change.time_us <= down_us
     )
     node_changes = (change for change in recent if change.node in names and change.kind in (COMMAND, PACKAGE))
     change = next(
@@ -225,9 +223,9 @@ def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> S
     sentence = Phrase(
         "{change} {when}", change=change.sentence, when=Phrase("at {time}", time=format_time(change.time_us))
     )
-    parts = [Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(incident, change.sources))]
-    for _, line in lines_between(incident, change.node, change.time_us, down_us):
-        fields = incident.fields_of(line.text)
+    parts = [Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(data, change.sources))]
+    for _, line in lines_between(data, change.node, change.time_us, down_us):
+        fields = data.fields_of(line.text)
         if (
             fields.program not in (*CLUSTER_DAEMONS, "sudo")
             and _NETWORK_WORDS.search(fields.message)

@@ -11,7 +11,7 @@ from functools import cache, lru_cache
 from itertools import chain, islice
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS
 from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
@@ -85,33 +85,33 @@ class PastedLine(NamedTuple):
         return is_cluster_event or self.agent is not None or self.writer in CLUSTER_DAEMONS
 
 
-@per_incident
-def pasted_lines(incident: Incident) -> list[PastedLine]:
+@per_cluster
+def pasted_lines(data: ClusterData) -> list[PastedLine]:
     """Return the relevant lines: definite errors first, then by clarity."""
-    texts = pasted_text(incident)
-    lines = [line for entry in incident.inputs if texts.get(entry.path) for line in _lines_of(incident, entry)]
+    texts = pasted_text(data)
+    lines = [line for entry in data.inputs if texts.get(entry.path) for line in _lines_of(data, entry)]
     # corosync warns of its links at every start; the rule on the network reports those that stay down.
     lines = [line for line in lines if not (line.event and line.event.kind == "link-lost")]
-    if not incident.failed_operations:  # else any line may be its reason
-        lines = [line for line in lines if not is_about_other_unit(incident, line.writer, line.message)]
+    if not data.failed_operations:  # else any line may be its reason
+        lines = [line for line in lines if not is_about_other_unit(data, line.writer, line.message)]
     if not lines:
         return []
-    return sorted(_lines_near_troubles(incident, lines), key=lambda line: (not line.is_sure, -line.clarity))
+    return sorted(_lines_near_troubles(data, lines), key=lambda line: (not line.is_sure, -line.clarity))
 
 
-@per_incident
-def unresolved_lines(incident: Incident) -> list[PastedLine]:
+@per_cluster
+def unresolved_lines(data: ClusterData) -> list[PastedLine]:
     """Return the `pasted_lines` after which the cluster did not recover, without repeats that differ only in numbers."""
     distinct_lines: dict[tuple[str | None, ...], PastedLine] = {}
-    for line in pasted_lines(incident):
-        if not cluster_recovered_after(incident, line.source, line.latest_us):
+    for line in pasted_lines(data):
+        if not cluster_recovered_after(data, line.source, line.latest_us):
             distinct_lines.setdefault((line.node, line.writer, without_varying_numbers(line.message)), line)
     return list(distinct_lines.values())
 
 
-def lines_before(incident: Incident, stamps: Iterable[PartialTimestamp], length_s: int) -> list[PastedLine]:
+def lines_before(data: ClusterData, stamps: Iterable[PartialTimestamp], length_s: int) -> list[PastedLine]:
     """Return the `pasted_lines` from the `length_s` seconds before any of `stamps`, and the undated ones."""
-    lines, index = pasted_lines(incident), _line_indexes_by_minute(incident)
+    lines, index = pasted_lines(data), _line_indexes_by_minute(data)
     indexes = set(index.get(None, ()))
     for stamp in stamps:
         days = {stamp.day, None} if stamp.day else {stamp.day, _ANY_DAY}
@@ -124,10 +124,10 @@ def lines_before(incident: Incident, stamps: Iterable[PartialTimestamp], length_
     return [lines[number] for number in sorted(indexes)]
 
 
-@per_incident
-def _line_indexes_by_minute(incident: Incident) -> dict[PartialTimestamp | None, list[int]]:
+@per_cluster
+def _line_indexes_by_minute(data: ClusterData) -> dict[PartialTimestamp | None, list[int]]:
     indexes: dict[PartialTimestamp | None, list[int]] = defaultdict(list)
-    for number, line in enumerate(pasted_lines(incident)):
+    for number, line in enumerate(pasted_lines(data)):
         minute = line.stamp and _minute_of(line.stamp)
         indexes[minute].append(number)
         if minute:
@@ -135,19 +135,19 @@ def _line_indexes_by_minute(incident: Incident) -> dict[PartialTimestamp | None,
     return indexes
 
 
-def _lines_near_troubles(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedLine]:
+def _lines_near_troubles(data: ClusterData, lines: list[PastedLine]) -> Iterator[PastedLine]:
     """Yield the lines, except those of other programs that are far from any trouble.
 
     If nothing shows the cluster at work, anything that it logged may be a trouble, and so may the end of the text.
     """
-    failed = [from_failures.trouble_of_failure(incident, failure) for failure in failures(incident)[-_MAX_FAILURES:]]
+    failed = [from_failures.trouble_of_failure(data, failure) for failure in failures(data)[-_MAX_FAILURES:]]
     speakers = frozenset(name for trouble in failed for name in trouble.speakers)
-    is_cluster_active = cluster_has_worked(incident)
+    is_cluster_active = cluster_has_worked(data)
     cluster_stamps = (
         line.stamp for line in lines if line.is_made_by_daemon and (line.is_sure or not is_cluster_active)
     )
-    last_stamps = () if is_cluster_active else _last_stamps(incident)
-    stamps = chain(cluster_stamps, last_stamps, *(stamps_of(incident, trouble) for trouble in failed))
+    last_stamps = () if is_cluster_active else _last_stamps(data)
+    stamps = chain(cluster_stamps, last_stamps, *(stamps_of(data, trouble) for trouble in failed))
     minutes = {_minute_of(stamp) for stamp in stamps if stamp}
     is_near = cache(
         lambda minute: any(minute.is_near(other, PASTED_TOGETHER_S, PASTED_TOGETHER_S) for other in minutes)
@@ -158,27 +158,25 @@ def _lines_near_troubles(incident: Incident, lines: list[PastedLine]) -> Iterato
             yield line
 
 
-def is_at_the_end(incident: Incident, time_us: int | None) -> bool:
+def is_at_the_end(data: ClusterData, time_us: int | None) -> bool:
     """Say whether the files contain nothing much later than `time_us`."""
-    return time_us is None or time_us + PASTED_TOGETHER_S * SECOND >= _latest_us(incident)
+    return time_us is None or time_us + PASTED_TOGETHER_S * SECOND >= _latest_us(data)
 
 
-@per_incident
-def _latest_us(incident: Incident) -> int:
+@per_cluster
+def _latest_us(data: ClusterData) -> int:
     """Return the last time in the logs, or of a failure or a fencing that a status lists."""
-    times = [incident.window_us[1]]
-    times += [failure.time_us for failure in failures(incident)[-_MAX_FAILURES:]]
-    times += [fencing.time_us for snapshot in incident.snapshots for fencing in snapshot.fencings]
+    times = [data.window_us[1]]
+    times += [failure.time_us for failure in failures(data)[-_MAX_FAILURES:]]
+    times += [fencing.time_us for snapshot in data.snapshots for fencing in snapshot.fencings]
     return max(filter(None, times), default=0)
 
 
-def _last_stamps(incident: Incident) -> Iterator[PartialTimestamp | None]:
+def _last_stamps(data: ClusterData) -> Iterator[PartialTimestamp | None]:
     """Yield the last time of each file that does not end long before the others."""
-    for entry in incident.inputs:
-        if is_at_the_end(incident, entry.last_time_us):
-            timed = (
-                line for line in reversed(pasted_text(incident).get(entry.path, ())) if _LEADING_TIME.match(line.text)
-            )
+    for entry in data.inputs:
+        if is_at_the_end(data, entry.last_time_us):
+            timed = (line for line in reversed(pasted_text(data).get(entry.path, ())) if _LEADING_TIME.match(line.text))
             yield from (stamp_of(line.text) for line in islice(timed, 1))
 
 
@@ -186,18 +184,18 @@ def _minute_of(stamp: PartialTimestamp) -> PartialTimestamp:
     return stamp._replace(second=stamp.second // 60 * 60)
 
 
-def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
+def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
     is_document = entry.format is not None and not entry.is_log  # of its lines, only errors are messages
     is_stopped_status = entry.format == CLUSTER_STOPPED  # its error has a finding of its own
     command = None
-    for line, event, stamp, latest_us in _lines_with_times(incident, entry):
+    for line, event, stamp, latest_us in _lines_with_times(data, entry):
         text = line.text
         if (prompt := parse_any_prompt(text.strip())) and (typed := _PROGRAM.match(prompt.command)):
             command = _writer_of_output(typed["command"], typed["program"])
             continue
         kernel = "kernel" if _DMESG_PREFIX.match(text) else None
         is_log_line = kernel or _LEADING_TIME.match(text)
-        header = incident.fields_of(text)
+        header = data.fields_of(text)
         if (is_document and not (header.level or command or is_log_line or _FILE_AND_LINE.match(text))) or (
             is_stopped_status and not is_log_line
         ):
@@ -232,11 +230,11 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
 
 
 def _lines_with_times(
-    incident: Incident, entry: InputFile
+    data: ClusterData, entry: InputFile
 ) -> list[tuple[Evidence, Event | None, PartialTimestamp | None, int | None]]:
     """Return a file's potentially relevant lines, each with its event, its timestamp and the time of the next event."""
-    events = _events_by_line(incident).get(entry.path, {})
-    lines = pasted_text(incident)[entry.path]
+    events = _events_by_line(data).get(entry.path, {})
+    lines = pasted_text(data)[entry.path]
     first = next((line.line for line in lines if _LEADING_TIME.match(line.text)), lines[-1].line)
     dated_lines, stamp = [], None
     latest_us = entry.last_time_us if entry.is_log else None
@@ -259,11 +257,11 @@ def _may_be_relevant(text: str) -> bool:
     return bool(clarity(text) or is_complaint(text) or _WARNING_OR_AGENT.search(text))
 
 
-@per_incident
-def _events_by_line(incident: Incident) -> dict[str, dict[int, Event]]:
-    first_lines = {file: lines[0].line for file, lines in pasted_text(incident).items() if lines}
+@per_cluster
+def _events_by_line(data: ClusterData) -> dict[str, dict[int, Event]]:
+    first_lines = {file: lines[0].line for file, lines in pasted_text(data).items() if lines}
     events_by_file: dict[str, dict[int, Event]] = {file: {} for file in first_lines}
-    for event in incident.event_rows:
+    for event in data.event_rows:
         if event.file in first_lines and event.line >= first_lines[event.file]:
             events_by_file[event.file][event.line] = event
     return events_by_file
@@ -287,13 +285,13 @@ def _writer_of_output(command: str, program: str) -> str | None:
     return None if _SHOWS_STATE.search(command) else program
 
 
-@per_incident
-def named_resources(incident: Incident) -> frozenset[str]:
+@per_cluster
+def named_resources(data: ClusterData) -> frozenset[str]:
     """Return the resources that the cluster names.
 
     Agents' errors are ignored, since people forget to anonymize them.
     """
-    named = (event.resource for event in incident.event_rows if event.kind != "agent-error")
-    failed = (operation.resource for operation in incident.failed_operations)
-    shown = (state.id for state in incident.resources)
+    named = (event.resource for event in data.event_rows if event.kind != "agent-error")
+    failed = (operation.resource for operation in data.failed_operations)
+    shown = (state.id for state in data.resources)
     return frozenset(base_name(name) for name in chain(named, failed, shown) if name)

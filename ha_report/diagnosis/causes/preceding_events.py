@@ -3,7 +3,7 @@
 import posixpath
 from bisect import bisect_left, bisect_right
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.drbd_status import STANDALONE, drbd_connections
 from ha_report.cluster.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
@@ -25,41 +25,39 @@ from ha_report.wording.phrases import shortened
 _MAX_COMPARED_FAILURES = 5
 
 
-def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
+def failure_before(data: ClusterData, trouble: Trouble) -> Trouble | None:
     """Return the failed monitor that made the cluster run a stop."""
     if trouble.operation != "stop" or trouble.period is None:
         return None
     begin_us, end_us = trouble.period
-    monitors = filter(is_recurring_monitor, failures_at(incident, trouble.resource, trouble.node))
+    monitors = filter(is_recurring_monitor, failures_at(data, trouble.resource, trouble.node))
     recent_monitors = (
         monitor
         for monitor in monitors
         if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _failure_times_us(monitor))
     )
-    return next((from_failures.trouble_of_failure(incident, monitor) for monitor in recent_monitors), None)
+    return next((from_failures.trouble_of_failure(data, monitor) for monitor in recent_monitors), None)
 
 
 def _failure_times_us(failure: Failure) -> list[int]:
     return [microseconds(run.time) for run in failure.operations if run.time is not None]
 
 
-@per_incident
-def preceding_job_cause(incident: Incident, trouble: Trouble) -> Cause | None:
+@per_cluster
+def preceding_job_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
     """Return the job that ran right before each of several failures of a monitor."""
     failure = trouble.failure
     if failure is None or not is_recurring_monitor(failure):
         return None
-    recent = failures_at(incident, failure.resource, failure.node)[-_MAX_COMPARED_FAILURES:]
+    recent = failures_at(data, failure.resource, failure.node)[-_MAX_COMPARED_FAILURES:]
     monitors = list(dict.fromkeys((failure, *filter(is_recurring_monitor, recent))))
     if len(monitors) == len(failure.operations) == 1:
         return None
-    common = _suspected_jobs(incident, failure)
-    common = [name for name in common if all(name in _jobs_before_each_run(incident, other) for other in monitors)]
+    common = _suspected_jobs(data, failure)
+    common = [name for name in common if all(name in _jobs_before_each_run(data, other) for other in monitors)]
     if not common:
         return None
-    jobs_per_failure = [
-        {job.name: job.line for job in jobs} for other in monitors for jobs in jobs_before(incident, other)
-    ]
+    jobs_per_failure = [{job.name: job.line for job in jobs} for other in monitors for jobs in jobs_before(data, other)]
     proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in jobs_per_failure}.values())
     words = {"job": shortened(common[0]), "node": trouble.node, "resource": trouble.resource, "count": len(proof)}
     if len(proof) == 1 or len(common) > 1:
@@ -78,60 +76,58 @@ def preceding_job_cause(incident: Incident, trouble: Trouble) -> Cause | None:
     return Cause(CauseKind.JOB, Basis.NONE, LIKELY, clause, parts=parts, sources=sources, fix=(step,), key=(common[0],))
 
 
-def _suspected_jobs(incident: Incident, failure: Failure) -> list[str]:
+def _suspected_jobs(data: ClusterData, failure: Failure) -> list[str]:
     """Return the jobs that ran before each failed run of a monitor.
 
     systemd often starts several timers together. The resource's other failures, on any node, then narrow the choice.
     """
-    suspects = _jobs_before_each_run(incident, failure)
-    for other in failures_of_resource(incident, failure.resource)[-_MAX_COMPARED_FAILURES:]:
+    suspects = _jobs_before_each_run(data, failure)
+    for other in failures_of_resource(data, failure.resource)[-_MAX_COMPARED_FAILURES:]:
         if len(suspects) > 1 and is_recurring_monitor(other):
-            before_other = _jobs_before_each_run(incident, other)
+            before_other = _jobs_before_each_run(data, other)
             suspects = [name for name in suspects if name in before_other] or suspects
     return suspects
 
 
-def _jobs_before_each_run(incident: Incident, failure: Failure) -> list[str]:
-    names_per_run = [{job.name for job in jobs} for jobs in jobs_before(incident, failure)]
-    return [
-        name for name in _jobs_before_first_exit(incident, failure) if all(name in names for names in names_per_run)
-    ]
+def _jobs_before_each_run(data: ClusterData, failure: Failure) -> list[str]:
+    names_per_run = [{job.name for job in jobs} for jobs in jobs_before(data, failure)]
+    return [name for name in _jobs_before_first_exit(data, failure) if all(name in names for names in names_per_run)]
 
 
-def _jobs_before_first_exit(incident: Incident, failure: Failure) -> list[str]:
+def _jobs_before_first_exit(data: ClusterData, failure: Failure) -> list[str]:
     """Return the jobs that ran before a monitor first failed, except those that began after the service had ended."""
-    jobs = [job for first in jobs_before(incident, failure)[:1] for job in first]
-    if jobs and (end := service_end(incident, from_failures.trouble_of_failure(incident, failure))):
+    jobs = [job for first in jobs_before(data, failure)[:1] for job in first]
+    if jobs and (end := service_end(data, from_failures.trouble_of_failure(data, failure))):
         jobs = [job for job in jobs if job.time_us <= end.time_us]
     return list(dict.fromkeys(job.name for job in jobs))
 
 
-def onset_of(incident: Incident, resource: str, failed_us: int) -> int:
+def onset_of(data: ClusterData, resource: str, failed_us: int) -> int:
     """Return when a resource first failed since it last worked.  What people did after that was an attempt to repair it."""
-    starts, failures = _starts_and_failures(incident, resource)
+    starts, failures = _starts_and_failures(data, resource)
     index = bisect_left(starts, failed_us)
     previous_start_us = starts[index - 1] if index else 0
     first = bisect_right(failures, previous_start_us)
     return min([*failures[first : first + 1], failed_us])
 
 
-@per_incident
-def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], list[int]]:
+@per_cluster
+def _starts_and_failures(data: ClusterData, resource: str) -> tuple[list[int], list[int]]:
     """Return the sorted start times of a resource's stable runs, and the sorted times of its failures."""
-    runs = run_intervals_of(incident, resource)
+    runs = run_intervals_of(data, resource)
     starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > MIN_SERVICE_UPTIME)
-    failed = (failure for failure in failures_of_resource(incident, resource) if not failure.is_probe)
+    failed = (failure for failure in failures_of_resource(data, resource) if not failure.is_probe)
     return sorted(starts), sorted(time_us for failure in failed for time_us in _failure_times_us(failure))
 
 
-def failures_caused_by_disconnection(incident: Incident) -> list[Failure]:
+def failures_caused_by_disconnection(data: ClusterData) -> list[Failure]:
     """Return the failures of DRBD that the lost connection explains: those for which the agent names no other cause."""
-    if all(connection.state != STANDALONE for _, connection in drbd_connections(incident)):
+    if all(connection.state != STANDALONE for _, connection in drbd_connections(data)):
         return []
-    drbd_failures = (failure for failure in failures(incident) if failure.agent_type == "drbd")
-    return [failure for failure in drbd_failures if _has_no_other_cause(incident, failure)]
+    drbd_failures = (failure for failure in failures(data) if failure.agent_type == "drbd")
+    return [failure for failure in drbd_failures if _has_no_other_cause(data, failure)]
 
 
-def _has_no_other_cause(incident: Incident, failure: Failure) -> bool:
-    symptom = symptom_of_failure(incident, failure)
+def _has_no_other_cause(data: ClusterData, failure: Failure) -> bool:
+    symptom = symptom_of_failure(data, failure)
     return symptom is None or "split brain" in symptom.message.lower().replace("-", " ")

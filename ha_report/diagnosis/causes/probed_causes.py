@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 
 from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.ip_addresses import is_address
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.grouping import grouped
@@ -59,8 +59,8 @@ _MAX_LINES = 50  # lines of the trouble that are searched for more names
 _STORAGE_EVENT_KINDS = ("disk-error", "task-blocked", "drbd-suspended")
 
 
-@per_incident
-def probed_causes(incident: Incident, trouble: Trouble, said: tuple[ProgramMessage, ...]) -> tuple[Cause, ...]:
+@per_cluster
+def probed_causes(data: ClusterData, trouble: Trouble, said: tuple[ProgramMessage, ...]) -> tuple[Cause, ...]:
     """Return causes for the faults on the trouble's node, best first.
 
     The first has a fix for all affected nodes.
@@ -71,13 +71,13 @@ def probed_causes(incident: Incident, trouble: Trouble, said: tuple[ProgramMessa
         return ()
     if trouble.failure and is_address(trouble.failure):  # the rules on addresses compare the networks
         return ()
-    lines = [line.words for line in messages_of(incident, trouble) if line.origin <= MessageOrigin.AGENT][-_MAX_LINES:]
-    parameters = parameters_at(incident, trouble.resource, trouble.time_us) or {}
+    lines = [line.words for line in messages_of(data, trouble) if line.origin <= MessageOrigin.AGENT][-_MAX_LINES:]
+    parameters = parameters_at(data, trouble.resource, trouble.time_us) or {}
     context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
-    peers = tuple(node for node in _healthy_peers(incident, trouble.resource) if node != trouble.node)
+    peers = tuple(node for node in _healthy_peers(data, trouble.resource) if node != trouble.node)
     messages = dict.fromkeys(line.words for line in said)
     inquiry = Inquiry(
-        incident, trouble, trouble.node, peers, messages=tuple(map(classify_message, messages)), context=context
+        data, trouble, trouble.node, peers, messages=tuple(map(classify_message, messages)), context=context
     )
     faults = best_faults(
         fault
@@ -96,7 +96,7 @@ def _can_prevent_start(inquiry: Inquiry, fault: Fault) -> bool:
     """Say whether a fault matters although no message agrees with it.  It does not if one has another complaint about it."""
     if any(fault.culprit in message.paths for message in inquiry.messages) and fault.kind == "no-access":
         return False
-    if was_ended_from_outside(inquiry.incident, inquiry.trouble):
+    if was_ended_from_outside(inquiry.data, inquiry.trouble):
         return False
     return bool(fault.title and (fault.rc or fault.is_new))
 
@@ -121,7 +121,7 @@ def _cause_of(node: str, said: Sequence[ProgramMessage], fault: Fault, others: M
 
 
 def _find_faults(inquiry: Inquiry) -> list[Fault]:
-    if inquiry.trouble.lasts is False or not inquiry.incident.facts:
+    if inquiry.trouble.lasts is False or not inquiry.data.facts:
         return best_faults(logged_faults(inquiry))
     finders = (
         logged_faults,
@@ -140,35 +140,35 @@ def _find_faults(inquiry: Inquiry) -> list[Fault]:
     return best_faults(chain.from_iterable(find(inquiry) for find in finders))
 
 
-@per_incident
-def _unresolved_failures(incident: Incident, resource: str) -> dict[str | None, Trouble]:
+@per_cluster
+def _unresolved_failures(data: ClusterData, resource: str) -> dict[str | None, Trouble]:
     """Map each node to the resource's last failure there, if it is unresolved."""
-    last_failures = {failure.node: failure for failure in failures_of_resource(incident, resource)}
+    last_failures = {failure.node: failure for failure in failures_of_resource(data, resource)}
     return {
         node: trouble
         for node, last in last_failures.items()
-        if (trouble := from_failures.trouble_of_failure(incident, last)).lasts
+        if (trouble := from_failures.trouble_of_failure(data, last)).lasts
     }
 
 
-@per_incident
-def _healthy_peers(incident: Incident, resource: str) -> tuple[str, ...]:
+@per_cluster
+def _healthy_peers(data: ClusterData, resource: str) -> tuple[str, ...]:
     """Return the nodes without an unresolved failure of a resource: first where it runs, then where it ran."""
-    past_nodes = (run.node for run in reversed(run_intervals_of(incident, resource)))
-    nodes = dict.fromkeys((*resource_location(incident, resource).running, *past_nodes, *cluster_nodes(incident)))
-    return tuple(node for node in nodes if node not in _unresolved_failures(incident, resource))
+    past_nodes = (run.node for run in reversed(run_intervals_of(data, resource)))
+    nodes = dict.fromkeys((*resource_location(data, resource).running, *past_nodes, *cluster_nodes(data)))
+    return tuple(node for node in nodes if node not in _unresolved_failures(data, resource))
 
 
 def _same_fault_on_other_nodes(first: Inquiry, cause: Fault) -> Iterator[tuple[str, Fault]]:
     """Yield the same fault on other nodes, including nodes where the resource was never tried."""
-    incident = first.incident
-    for node in cluster_nodes(incident):
-        if node != first.node and node not in resource_location(incident, first.resource).running:
+    data = first.data
+    for node in cluster_nodes(data):
+        if node != first.node and node not in resource_location(data, first.resource).running:
             inquiry = first._replace(node=node, peers=tuple(peer for peer in first.peers if peer != node))
-            node_trouble = _unresolved_failures(incident, first.resource).get(node)
+            node_trouble = _unresolved_failures(data, first.resource).get(node)
             is_unit_fault = cause.kind in (UNIT_SETTING_FAULT, UNIT_RUN_FAULT, "unit-masked")  # its own journal decides
             is_similar = node_trouble and (
-                is_unit_fault or any(cause.culprit in line.words for line in leads_of(incident, node_trouble))
+                is_unit_fault or any(cause.culprit in line.words for line in leads_of(data, node_trouble))
             )
             if node_trouble and is_similar:
                 faults = _find_faults(inquiry._replace(trouble=node_trouble))
@@ -215,29 +215,29 @@ def _for_nodes(step: str, nodes: list[str]) -> str:
 
 def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
     """Say whether a difference that no message proves is in a file that was changed after the first failure."""
-    status, failed_us = status_of(inquiry.incident, inquiry.node, fault.culprit), inquiry.trouble.time_us
+    status, failed_us = status_of(inquiry.data, inquiry.node, fault.culprit), inquiry.trouble.time_us
     if fault.confidence == CERTAIN or fault.kind not in ("no-access", "other-content") or not (status and failed_us):
         return False
     if fault.kind == "other-content" and fault.confidence == LIKELY:
         return False  # the service names this file as one that it cannot parse
-    return is_later(status.changed_us, onset_of(inquiry.incident, inquiry.resource, failed_us))
+    return is_later(status.changed_us, onset_of(inquiry.data, inquiry.resource, failed_us))
 
 
 def _may_be_newer(inquiry: Inquiry, fault: Fault) -> bool:
     """Say whether a fault that no message proves may have arisen after a failure that has been dealt with."""
-    incident, failure = inquiry.incident, inquiry.trouble.failure
+    data, failure = inquiry.data, inquiry.trouble.failure
     if fault.confidence == CERTAIN or not inquiry.trouble.lasts or failure is None or failure.time_us is None:
         return False
-    if end_of_failures(incident, [failure]) is None or fault in logged_faults(inquiry):
+    if end_of_failures(data, [failure]) is None or fault in logged_faults(inquiry):
         return False
-    status = status_of(incident, inquiry.node, fault.culprit)
+    status = status_of(data, inquiry.node, fault.culprit)
     return status is None or status.changed_us is None or status.changed_us > failure.time_us
 
 
 def logged_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the faults that the logs show, which also works for a trouble that is over."""
     yield from signal_command_faults(inquiry)
-    if inquiry.node == inquiry.trouble.node and (storage_events := events_of(inquiry.incident, *_STORAGE_EVENT_KINDS)):
+    if inquiry.node == inquiry.trouble.node and (storage_events := events_of(inquiry.data, *_STORAGE_EVENT_KINDS)):
         from ha_report.diagnosis.probes.storage import storage_faults
 
         yield from storage_faults(inquiry, storage_events)
@@ -253,16 +253,16 @@ def logged_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 def unmet_need_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the needs that the node of a failure does not meet, also if no message points to them."""
-    if inquiry.peers and system_of(inquiry.incident, inquiry.node).needs:
+    if inquiry.peers and system_of(inquiry.data, inquiry.node).needs:
         from ha_report.diagnosis.probes.spares.all_faults import unmet_needs_on_failed_node
 
         yield from unmet_needs_on_failed_node(inquiry)
 
 
-def start_obstacles(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:
+def start_obstacles(data: ClusterData, resource: str, node: str) -> tuple[Fault, ...]:
     """Return the faults of a start on a node, with the unmet needs if these were recorded."""
-    if not system_of(incident, node).needs:
-        return start_faults(incident, resource, node)
+    if not system_of(data, node).needs:
+        return start_faults(data, resource, node)
     from ha_report.diagnosis.probes.spares.all_faults import spare_faults
 
-    return spare_faults(incident, resource, node)
+    return spare_faults(data, resource, node)

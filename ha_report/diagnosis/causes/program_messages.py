@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from itertools import compress, groupby
 from operator import attrgetter, itemgetter
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.config.service_names import matches_program_name, service_names
 from ha_report.cluster.event_lookups import between, events_of
@@ -61,42 +61,42 @@ _UNINTERPRETED_KINDS = ("unexplained", "daemon-warning", "agent-error", "agent-w
 _LEVELS = {"crit": LogLevel.FATAL, "error": LogLevel.ERROR}
 
 
-@per_incident
-def messages_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]:
+@per_cluster
+def messages_of(data: ClusterData, trouble: Trouble) -> tuple[ProgramMessage, ...]:
     """Return the distinct messages logged during a trouble, in order within each source."""
     agent_messages = []
     if trouble.agent:
-        agent_messages = [*_reasons_before_vague_error(incident, trouble), *_agent_messages(trouble.reports)]
-    logged = _without_recovery_lines(trouble, _logged_messages(incident, trouble))
+        agent_messages = [*_reasons_before_vague_error(data, trouble), *_agent_messages(trouble.reports)]
+    logged = _without_recovery_lines(trouble, _logged_messages(data, trouble))
     by_source: dict[Source | None, ProgramMessage] = {}
     for line in (
         *agent_messages,
-        *_lines_above(incident, trouble),
+        *_lines_above(data, trouble),
         *logged,
-        *_collected_errors(incident, trouble, logged),
-        *_pasted_messages(incident, trouble),
+        *_collected_errors(data, trouble, logged),
+        *_pasted_messages(data, trouble),
     ):
         by_source.setdefault(line.source, line)
     reported = trouble.sources if trouble.agent is None else ()
     return tuple(line for line in by_source.values() if line.source not in reported)
 
 
-def _logged_messages(incident: Incident, trouble: Trouble) -> list[ProgramMessage]:
+def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage]:
     """Return the passage that the service said, and then what systemd, the kernel and other programs logged."""
     if trouble.period is None:
         return []
-    others = system_messages(incident, trouble.node, trouble.period, trouble.speakers)
+    others = system_messages(data, trouble.node, trouble.period, trouble.speakers)
     if trouble.failure is None:
         return others
-    ignored = {"systemd", *_optional_commands(incident, trouble)}
-    said = [message for message in said_in(incident, trouble) if message.program not in ignored]
-    output = _start_output(incident, trouble, trouble.node, trouble.period)
-    own = [message for message in said if not message.resource] or undated_log_ends(incident, trouble)
+    ignored = {"systemd", *_optional_commands(data, trouble)}
+    said = [message for message in said_in(data, trouble) if message.program not in ignored]
+    output = _start_output(data, trouble, trouble.node, trouble.period)
+    own = [message for message in said if not message.resource] or undated_log_ends(data, trouble)
     passage = _merge_multiline(line for message in own for line in _lines_of(message, trouble.period))
     if not passage:  # a log that was given as a file of its own, or whose clock is a second behind
         passage = [
             line
-            for line in _own_log_messages(incident, trouble, trouble.node, trouble.period)
+            for line in _own_log_messages(data, trouble, trouble.node, trouble.period)
             if line.time_us < trouble.period.begin_us
             or (line.source and not line.source.file.endswith(SERVICE_LOGS_FILE))
         ]
@@ -104,12 +104,12 @@ def _logged_messages(incident: Incident, trouble: Trouble) -> list[ProgramMessag
     return [*passage, *output, *others]
 
 
-def _optional_commands(incident: Incident, trouble: Trouble) -> set[str]:
+def _optional_commands(data: ClusterData, trouble: Trouble) -> set[str]:
     """Return the programs whose failure a unit ignores, by the prefix "-" of systemd.service(5)."""
     unit = unit_name(trouble.agent)
     if unit is None or trouble.node is None:
         return set()
-    settings = unit_on(incident, trouble.node, unit).all("ExecStartPre", "ExecStart", "ExecStartPost")
+    settings = unit_on(data, trouble.node, unit).all("ExecStartPre", "ExecStart", "ExecStartPost")
     optional, needed = set[str](), set[str]()
     for setting in settings:
         programs = optional if setting.value.startswith("-") and setting.name != "ExecStart" else needed
@@ -127,47 +127,45 @@ def _lines_of(message: LogMessage, period: TimeRange) -> Iterator[tuple[ProgramM
         yield said, text.strip()
 
 
-def _start_output(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
+def _start_output(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
     """Return what the start before a monitor printed: an init script reports success although its program has failed."""
     if trouble.operation != "monitor":
         return []
-    output = (event for event in between(events_of(incident, "agent-output"), *period) if event.writer == node)
+    output = (event for event in between(events_of(data, "agent-output"), *period) if event.writer == node)
     own = (event for event in output if event.operation == "start" and event.base_resource == trouble.resource)
     return [line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type) for line in _agent_messages(own)]
 
 
-def messages_in(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
+def messages_in(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
     """Return the lines of the service's own log and of the system log, without those of the cluster and its agents."""
     return [
-        *_own_log_messages(incident, trouble, node, period),
-        *_start_output(incident, trouble, node, period),
-        *system_messages(incident, node, period, trouble.speakers),
+        *_own_log_messages(data, trouble, node, period),
+        *_start_output(data, trouble, node, period),
+        *system_messages(data, node, period, trouble.speakers),
     ]
 
 
-def _own_log_messages(
-    incident: Incident, trouble: Trouble, node: str | None, period: TimeRange
-) -> list[ProgramMessage]:
-    logged = service_log_between(incident, trouble, node, period.begin_us - SECOND, period.end_us)
+def _own_log_messages(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
+    logged = service_log_between(data, trouble, node, period.begin_us - SECOND, period.end_us)
     return _merge_multiline(
         (_program_message(line, line.text, MessageOrigin.SERVICE, path, at), line.text) for at, path, line in logged
     )
 
 
-@per_incident  # the failures of a resource share its good periods
+@per_cluster  # the failures of a resource share its good periods
 def system_messages(
-    incident: Incident, node: str | None, period: TimeRange, names: frozenset[str]
+    data: ClusterData, node: str | None, period: TimeRange, names: frozenset[str]
 ) -> list[ProgramMessage]:
     """Return the system log's messages, except from the cluster and its agents. `names` identify the service.
 
     Uninformative lines of other programs are skipped, since they make up most of a busy log.
     """
-    messages, hosts = [], hosts_near(incident, node, period)
-    for time_us, line in _lines_worth_parsing(lines_between(incident, node, *period), names):
-        fields = incident.fields_of(line.text)
+    messages, hosts = [], hosts_near(data, node, period)
+    for time_us, line in _lines_worth_parsing(lines_between(data, node, *period), names):
+        fields = data.fields_of(line.text)
         if fields.program is None or fields.resource or fields.node not in hosts:
             continue
-        if (origin := _origin(incident, names, fields.program, fields.message)) is not None:
+        if (origin := _origin(data, names, fields.program, fields.message)) is not None:
             messages.append((_program_message(line, fields.message, origin, fields.program, time_us), fields.message))
     return _merge_multiline(messages)
 
@@ -211,7 +209,7 @@ def _merge_multiline(lines: Iterable[tuple[ProgramMessage, str]]) -> list[Progra
     return merged_lines
 
 
-def _reasons_before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+def _reasons_before_vague_error(data: ClusterData, trouble: Trouble) -> Iterator[ProgramMessage]:
     """Yield the reasons that an agent logged as mere information, right before an error that gives none."""
     first = next((event for event in trouble.reports if event.kind == "agent-error"), None)
     if (
@@ -220,7 +218,7 @@ def _reasons_before_vague_error(incident: Incident, trouble: Trouble) -> Iterato
         or any(clarity(agent_message(event)) >= Clarity.EVENT for event in trouble.reports)
     ):
         return
-    for line in agent_lines_before_result(incident, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
+    for line in agent_lines_before_result(data, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
         words = bare_message(clause_of(agent_line_message(line)))
         is_reason = clarity(words) >= Clarity.REASON and is_complaint(words) and not _PID_FILE.search(words)
         if level_of(line.text) is LogLevel.LOW and is_reason:
@@ -273,14 +271,14 @@ def _continues(before: str, words: str) -> bool:
     return before.endswith((":", ",")) or is_banner or is_generic_error(words)
 
 
-def _lines_above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+def _lines_above(data: ClusterData, trouble: Trouble) -> Iterator[ProgramMessage]:
     """Yield what a daemon or a unit logged right above its message, the last first: it often names the reason."""
     if trouble.agent is not None or not trouble.reports:
         return
     source = Source(trouble.reports[0].file, trouble.reports[0].line)
-    reported = stamp_of(incident.quotes.evidence(source).text)
-    for line in reversed(incident.quotes.around(source, _LINES_ABOVE, -1)):
-        written, fields = stamp_of(line.text), incident.fields_of(line.text)
+    reported = stamp_of(data.quotes.evidence(source).text)
+    for line in reversed(data.quotes.around(source, _LINES_ABOVE, -1)):
+        written, fields = stamp_of(line.text), data.fields_of(line.text)
         is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S)
         if is_near and (fields.program is None or matches_program_name(fields.program.lower(), trouble.speakers)):
             origin = MessageOrigin.SERVICE if fields.program else MessageOrigin.PASTE
@@ -291,12 +289,12 @@ def _lines_above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessag
             yield message
 
 
-def _collected_errors(incident: Incident, trouble: Trouble, logged: list[ProgramMessage]) -> Iterator[ProgramMessage]:
+def _collected_errors(data: ClusterData, trouble: Trouble, logged: list[ProgramMessage]) -> Iterator[ProgramMessage]:
     """Yield the errors from the configuration test and the unit status that were collected later."""
     has_passage = any(line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in logged)
-    messages, optional = [], _optional_commands(incident, trouble)
-    for line in errors_in_service_log(incident, trouble, with_logs=trouble.time_us is None):
-        fields = incident.fields_of(line.text)
+    messages, optional = [], _optional_commands(data, trouble)
+    for line in errors_in_service_log(data, trouble, with_logs=trouble.time_us is None):
+        fields = data.fields_of(line.text)
         is_from_journal = fields.program and fields.node
         if is_from_journal and (
             (has_passage and fields.program != "systemd") or fields.program in optional or "(yet?)" in line.text
@@ -308,21 +306,21 @@ def _collected_errors(incident: Incident, trouble: Trouble, logged: list[Program
     yield from (line for line in _merge_multiline(messages) if line.source in error_sources)
 
 
-def _has_log_time(incident: Incident, trouble: Trouble) -> bool:
+def _has_log_time(data: ClusterData, trouble: Trouble) -> bool:
     if trouble.failure:
-        return is_result_logged(incident, trouble.failure)
+        return is_result_logged(data, trouble.failure)
     return trouble.kind in _KINDS_WITH_LOG_TIME
 
 
-def _pasted_messages(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+def _pasted_messages(data: ClusterData, trouble: Trouble) -> Iterator[ProgramMessage]:
     """Yield the distinct pasted lines that do not belong to another node, resource or time."""
-    lines = unresolved_lines(incident) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(incident)
-    if lines and trouble.period and _has_log_time(incident, trouble):
+    lines = unresolved_lines(data) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(data)
+    if lines and trouble.period and _has_log_time(data, trouble):
         length_s = (trouble.period.end_us - trouble.period.begin_us) // SECOND + 1
-        lines = lines_before(incident, stamps_of(incident, trouble), length_s)
+        lines = lines_before(data, stamps_of(data, trouble), length_s)
     seen_messages = set()
     for line in lines:
-        if _may_concern(incident, trouble, line) and without_varying_numbers(line.message) not in seen_messages:
+        if _may_concern(data, trouble, line) and without_varying_numbers(line.message) not in seen_messages:
             seen_messages.add(without_varying_numbers(line.message))
             text = agent_message(line.event) if line.event and line.event.kind == "agent-output" else None
             words = bare_message(text or line.message).rstrip(".! ")
@@ -331,23 +329,19 @@ def _pasted_messages(incident: Incident, trouble: Trouble) -> Iterator[ProgramMe
             )
 
 
-def _may_concern(incident: Incident, trouble: Trouble, line: PastedLine) -> bool:
+def _may_concern(data: ClusterData, trouble: Trouble, line: PastedLine) -> bool:
     """Say whether a pasted line can concern a trouble.
 
     Its agent's lines count even on an unknown host, which may be anonymized.
     """
     is_understood = line.event is not None and line.event.kind not in _UNINTERPRETED_KINDS
     is_from_resource = line.writer is not None and line.writer == trouble.resource
-    if trouble.resource and not is_from_resource and line.writer in named_resources(incident):
+    if trouble.resource and not is_from_resource and line.writer in named_resources(data):
         return False
     if (
         line.node not in (None, trouble.node)
         and trouble.node
-        and (
-            not is_from_resource
-            or line.node in known_nodes(incident)
-            or failures_at(incident, str(line.writer), line.node)
-        )
+        and (not is_from_resource or line.node in known_nodes(data) or failures_at(data, str(line.writer), line.node))
     ):
         return False
     if trouble.kind is TroubleKind.MESSAGE:
@@ -355,11 +349,11 @@ def _may_concern(incident: Incident, trouble: Trouble, line: PastedLine) -> bool
     if line.source in trouble.sources or (is_understood and line.writer != "kernel"):
         return False
     if line.stamp and line.writer and not line.agent and not is_from_resource:  # of another program
-        return _origin(incident, trouble.speakers, line.writer, line.message) is not None
+        return _origin(data, trouble.speakers, line.writer, line.message) is not None
     return True
 
 
-def _origin(incident: Incident, names: frozenset[str], program: str, text: str) -> MessageOrigin | None:
+def _origin(data: ClusterData, names: frozenset[str], program: str, text: str) -> MessageOrigin | None:
     """Classify how a system log line relates to the service called `names`; None if it is unrelated."""
     if program in CLUSTER_DAEMONS:
         return MessageOrigin.SERVICE if names == {program} else None
@@ -373,15 +367,15 @@ def _origin(incident: Incident, names: frozenset[str], program: str, text: str) 
         if has_unit and matches_program_name(unit.lower(), names):
             return MessageOrigin.SERVICE
         return None
-    if _BACKGROUND_PROGRAM.match(program) or matches_program_name(name, _failed_service_names(incident)):
+    if _BACKGROUND_PROGRAM.match(program) or matches_program_name(name, _failed_service_names(data)):
         return None
     return MessageOrigin.BYSTANDER
 
 
-@per_incident
-def _failed_service_names(incident: Incident) -> frozenset[str]:
-    agents = {failure.resource: failure.agent for failure in failures(incident)}
-    return frozenset(name for resource, agent in agents.items() for name in service_names(incident, resource, agent))
+@per_cluster
+def _failed_service_names(data: ClusterData) -> frozenset[str]:
+    agents = {failure.resource: failure.agent for failure in failures(data)}
+    return frozenset(name for resource, agent in agents.items() for name in service_names(data, resource, agent))
 
 
 def _without_recovery_lines(trouble: Trouble, lines: list[ProgramMessage]) -> list[ProgramMessage]:

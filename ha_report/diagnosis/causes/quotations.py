@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import is_address
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.model.core import Source, has_name
@@ -35,25 +35,25 @@ class Testimony(NamedTuple):
     to_explain: tuple[ProgramMessage, ...]  # a fault is confirmed only if it agrees with one of these
 
 
-def testimony_of(incident: Incident, trouble: Trouble, known: Cause) -> Testimony:
+def testimony_of(data: ClusterData, trouble: Trouble, known: Cause) -> Testimony:
     """Return the messages of a trouble that matter, given the cause that its row or its rule offers."""
-    reason = agent_reason(incident, trouble)
-    leads = _new_leads(incident, trouble, known)
+    reason = agent_reason(data, trouble)
+    leads = _new_leads(data, trouble, known)
     quoted = _leads_to_quote(trouble, known, leads)
     headline = None
-    if quoted and _adds_to_title(incident, trouble, known, reason, quoted[0]):
+    if quoted and _adds_to_title(data, trouble, known, reason, quoted[0]):
         headline = quoted[0]
     is_settled = known.confidence == CERTAIN and known.basis.names_cause
     candidates = quoted if is_settled else (*quoted, *leads)
     to_explain = _lines_to_explain(known, reason, candidates)
     if known.symptom is None and reason and is_mentioned(reason.words, known.clause):
-        quoted += _other_agent_errors(incident, trouble, reason)
+        quoted += _other_agent_errors(data, trouble, reason)
     return Testimony(reason, headline, quoted, to_explain)
 
 
-def _new_leads(incident: Incident, trouble: Trouble, known: Cause) -> list[ProgramMessage]:
+def _new_leads(data: ClusterData, trouble: Trouble, known: Cause) -> list[ProgramMessage]:
     """Return the best leads, without the row's own message and the rule's evidence."""
-    leads = [line for line in leads_of(incident, trouble) if _concerns_trouble(incident, trouble, line)]
+    leads = [line for line in leads_of(data, trouble) if _concerns_trouble(data, trouble, line)]
     if known.symptom is None:
         leads = [line for line in leads if line.origin is MessageOrigin.AGENT or line.source not in known.sources]
     elif known.symptom.regex:
@@ -91,13 +91,13 @@ def is_service_reason(line: ProgramMessage) -> bool:
 
 
 def _adds_to_title(
-    incident: Incident, trouble: Trouble, known: Cause, reason: ProgramMessage | None, lead: ProgramMessage
+    data: ClusterData, trouble: Trouble, known: Cause, reason: ProgramMessage | None, lead: ProgramMessage
 ) -> bool:
     """Say whether a lead says more than the row or the rule."""
     if is_mentioned(lead.words, known.clause) or not _is_closely_related(trouble, lead):
         return False
     gives_reason = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
-    is_final = gives_reason and trouble.timed_out and has_given_up(incident, trouble)
+    is_final = gives_reason and trouble.timed_out and has_given_up(data, trouble)
     said = known.message
     is_own_error = said is not None and said.origin is MessageOrigin.SERVICE and said.speaker != "systemd"
     if trouble.failure and is_own_error and not known.restates:
@@ -125,9 +125,9 @@ def _gives_other_reason(trouble: Trouble, symptom: Symptom, lead: ProgramMessage
     return trouble.operation == "start" and not trouble.timed_out and has_reason and symptom.confidence != CERTAIN
 
 
-def _other_agent_errors(incident: Incident, trouble: Trouble, reason: ProgramMessage) -> tuple[ProgramMessage, ...]:
+def _other_agent_errors(data: ClusterData, trouble: Trouble, reason: ProgramMessage) -> tuple[ProgramMessage, ...]:
     """Return the agent's last messages besides its exit reason."""
-    lines = (line for line in messages_of(incident, trouble) if line.origin is MessageOrigin.AGENT)
+    lines = (line for line in messages_of(data, trouble) if line.origin is MessageOrigin.AGENT)
     errors = (line for line in lines if line.level > LogLevel.LOW and " " in line.words)
     return tuple(line for line in errors if not is_mentioned(line.words, reason.words))[-_MAX_AGENT_LINES:]
 
@@ -145,12 +145,12 @@ def _lines_to_explain(
     return lines
 
 
-def agent_reason(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
+def agent_reason(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:
     """Return the exit reason of the agent, or else its best error."""
     if trouble.failure is None:
-        return next((line for line in leads_of(incident, trouble) if line.origin is MessageOrigin.AGENT), None)
-    words = reported_reason(incident, trouble.failure)
-    return locate_message(incident, trouble, words)._replace(words=words, origin=MessageOrigin.AGENT) if words else None
+        return next((line for line in leads_of(data, trouble) if line.origin is MessageOrigin.AGENT), None)
+    words = reported_reason(data, trouble.failure)
+    return locate_message(data, trouble, words)._replace(words=words, origin=MessageOrigin.AGENT) if words else None
 
 
 def _is_closely_related(trouble: Trouble, lead: ProgramMessage) -> bool:
@@ -163,36 +163,36 @@ def _is_closely_related(trouble: Trouble, lead: ProgramMessage) -> bool:
     return lead.origin is not MessageOrigin.KERNEL or lead.clarity is Clarity.REASON
 
 
-def _concerns_trouble(incident: Incident, trouble: Trouble, line: ProgramMessage) -> bool:
+def _concerns_trouble(data: ClusterData, trouble: Trouble, line: ProgramMessage) -> bool:
     """Say whether a line concerns a trouble.
 
     In a bundle, another program's line must name something that the resource uses.
     """
     if line.origin is not MessageOrigin.BYSTANDER or not (
-        trouble.failure and line.source and line.source.file in incident.gathered
+        trouble.failure and line.source and line.source.file in data.gathered
     ):
         return True
-    values = (parameters_of(incident, trouble.resource) or {}).values()
+    values = (parameters_of(data, trouble.resource) or {}).values()
     names = (trouble.resource, *trouble.speakers, *(value for value in values if "/" in value or "." in value))
     return any(has_name(line.words, name) or line.speaker in name.split("/") for name in names)
 
 
-def locate_message(incident: Incident, trouble: Trouble, message: str) -> ProgramMessage:
+def locate_message(data: ClusterData, trouble: Trouble, message: str) -> ProgramMessage:
     """Locate a message among a trouble's lines, and return it with its source and program."""
     words = bare_message(clause_of(message))
     for event in trouble.reports:
         if is_mentioned(words, event.text):
             if trouble.agent and message == join_escaped_lines(event.text):
                 words = bare_message(clause_of(agent_message(event)))
-            if event.time_us is None and event in failed_unit_events(incident):  # no file has the words of its text
-                words = incident.quotes.evidence(Source(event.file, event.line)).text.strip()
+            if event.time_us is None and event in failed_unit_events(data):  # no file has the words of its text
+                words = data.quotes.evidence(Source(event.file, event.line)).text.strip()
             origin = MessageOrigin.AGENT if trouble.agent or trouble.failure else MessageOrigin.SERVICE
             return ProgramMessage(Source(event.file, event.line), words, LogLevel.NONE, origin, event.program or "")
-    for line in messages_of(incident, trouble):
+    for line in messages_of(data, trouble):
         if is_mentioned(words, line.text, line.words):
             return line if line.origin is MessageOrigin.SERVICE and trouble.failure else line._replace(words=words)
-    results = result_lines(incident, trouble.failure) if trouble.failure else ()
+    results = result_lines(data, trouble.failure) if trouble.failure else ()
     source = next((Source(line.file, line.line) for line in results if is_mentioned(words, line.text)), None)
     if trouble.kind is TroubleKind.MESSAGE:
-        source = next((line.source for line in pasted_lines(incident) if is_mentioned(words, line.line.text)), None)
+        source = next((line.source for line in pasted_lines(data) if is_mentioned(words, line.line.text)), None)
     return ProgramMessage(source, words, LogLevel.NONE, MessageOrigin.AGENT)

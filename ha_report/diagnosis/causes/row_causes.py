@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import groupby
 
 from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import OpenFile
@@ -56,20 +56,20 @@ _SELF_EVIDENT_CLASSES = (Error.LOGIN.value, Error.KEY.value)
 
 
 def row_cause(
-    incident: Incident, trouble: Trouble, match: FoundSymptom, result: Cause, nodes: str | None
+    data: ClusterData, trouble: Trouble, match: FoundSymptom, result: Cause, nodes: str | None
 ) -> tuple[Cause, list[Cause]]:
     """Return the cause that a row offers, and its candidates that are open or ruled out if none of them holds."""
     symptom = match.symptom
     proof = []
     if symptom.system_log:
-        proof = system_lines(incident, trouble.node, trouble.time_us, re.compile(symptom.system_log))[:_MAX_PROOF]
+        proof = system_lines(data, trouble.node, trouble.time_us, re.compile(symptom.system_log))[:_MAX_PROOF]
     inquiry = Inquiry(
-        incident,
+        data,
         trouble,
         trouble.node or "",
         messages=(Message(match.message),),
         context=tuple(Message(without_header(line)) for line in proof),
-        named=_placeholder_values(incident, trouble, match, nodes),
+        named=_placeholder_values(data, trouble, match, nodes),
     )
     texts = [
         match.message,
@@ -101,8 +101,8 @@ def _plain_row(
     inquiry: Inquiry, match: FoundSymptom, proof: list[Evidence], open_causes: list[CandidateCause]
 ) -> Cause:
     """Return what a row says by itself, with the checks of the candidates that the files leave open."""
-    incident, trouble, symptom = inquiry.incident, inquiry.trouble, match.symptom
-    users = _processes_using_path(incident, trouble, symptom, inquiry.named)[:_MAX_PROOF]
+    data, trouble, symptom = inquiry.data, inquiry.trouble, match.symptom
+    users = _processes_using_path(data, trouble, symptom, inquiry.named)[:_MAX_PROOF]
     logged = (Phrase("At that time the log says: {line}.", line=without_header(line)) for line in proof[:1])
     affects_all_nodes = symptom.is_configuration_error and symptom.confidence == CERTAIN
     steps = (*_distinct_check_steps(open_causes), *symptom.remedy)
@@ -112,14 +112,14 @@ def _plain_row(
         confidence=LIKELY if users and match.confidence == CAUSE_UNKNOWN else match.confidence,
         clause=_fill_text(symptom, symptom.title, inquiry.named),
         details=_fill_text(symptom, symptom.cause, inquiry.named),
-        message=locate_message(incident, trouble, match.message),
+        message=locate_message(data, trouble, match.message),
         parts=tuple(Part(Aspect.CAUSE, sentence, tuple(proof)) for sentence in logged),
         sources=tuple(user.source for user in users),
         fix=_steps_after_reboot(inquiry, symptom) or _remedy(inquiry, steps),
-        verify=tuple(expand_steps(incident, symptom.verify, inquiry.named)),
+        verify=tuple(expand_steps(data, symptom.verify, inquiry.named)),
         symptom=symptom,
         key=(symptom.id, fill_sentence(symptom.title, match.groups)),
-        also_on=tuple(cluster_nodes(incident)) if affects_all_nodes else (),
+        also_on=tuple(cluster_nodes(data)) if affects_all_nodes else (),
         longer_timeout_may_help=trouble.timed_out and symptom.longer_timeout_may_help and not match.is_from_service,
         restates=symptom.restates,
     )
@@ -178,7 +178,7 @@ def _as_ending(inquiry: Inquiry, row: Cause) -> Cause:
         report = trouble.reports[0]
         if report.reason and clarity(report.text) >= Clarity.REASON:
             return row._replace(basis=Basis.QUOTED, message=row.message._replace(speaker=""))
-    end = service_end(inquiry.incident, trouble)
+    end = service_end(inquiry.data, trouble)
     if end is None or end.by is not EndedBy.ERROR:
         return row._replace(basis=Basis.NONE)
     sources = (*row.sources, *filter(None, [end.source]))
@@ -202,7 +202,7 @@ def _contradicted(inquiry: Inquiry, row: Cause, test: TestResult) -> Cause:
 
 def _ruled_out(inquiry: Inquiry, clause: str, test: TestResult) -> Part:
     sentence = Phrase.joined([Phrase("The files rule out that {cause}.", cause=clause), test.fact])
-    return Part(Aspect.RULED_OUT, sentence, quotes(inquiry.incident, test.sources))
+    return Part(Aspect.RULED_OUT, sentence, quotes(inquiry.data, test.sources))
 
 
 def _test_candidate(inquiry: Inquiry, candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
@@ -239,20 +239,20 @@ def _candidate_cause(
     result: TestResult,
     message: str | None,
 ) -> Cause:
-    incident, symptom = inquiry.incident, symptom_match.symptom
+    data, symptom = inquiry.data, symptom_match.symptom
     inquiry = inquiry._replace(named={**inquiry.named, **result.names})
     clause = fill_sentence(candidate.say, inquiry.named)
     if not result.holds:
         confidence, fact = RULED_OUT, _ruled_out(inquiry, clause, result)
         if result.holds is None:
-            confidence, fact = POSSIBLE, Part(Aspect.OPEN, result.fact, quotes(incident, result.sources))
+            confidence, fact = POSSIBLE, Part(Aspect.OPEN, result.fact, quotes(data, result.sources))
         return Cause(CauseKind.CANDIDATE, Basis.NONE, confidence, clause, parts=(fact,) if result.fact else ())
     because: str = Phrase("{title}, because {why}", title=_fill_text(symptom, symptom.title, inquiry.named), why=clause)
     if len(because) > _LONGEST_CLAUSE and inquiry.trouble.failure:
         because = clause
     affected_nodes = (
         node
-        for node in cluster_nodes(incident)
+        for node in cluster_nodes(data)
         if candidate.everywhere or (candidate.test and TESTS[candidate.test].run(inquiry._replace(node=node)).holds)
     )
     return row._replace(
@@ -261,7 +261,7 @@ def _candidate_cause(
         confidence=candidate.confidence if result.is_sure and symptom_match.agent_known else LIKELY,
         clause=_fill_text(symptom, candidate.title, inquiry.named) if candidate.title else because,
         details=Phrase.joined([_fill_text(symptom, candidate.cause or symptom.cause, inquiry.named), result.fact]),
-        message=locate_message(incident, inquiry.trouble, message) if message else row.message,
+        message=locate_message(data, inquiry.trouble, message) if message else row.message,
         sources=(*result.sources, *row.sources),
         fix=_steps_after_reboot(inquiry, symptom) or _remedy(inquiry, candidate.fix or symptom.remedy),
         key=(*row.key, candidate.say),
@@ -271,11 +271,11 @@ def _candidate_cause(
 
 
 def _placeholder_values(
-    incident: Incident, trouble: Trouble, symptom_match: FoundSymptom, nodes: str | None
+    data: ClusterData, trouble: Trouble, symptom_match: FoundSymptom, nodes: str | None
 ) -> dict[str, str]:
     """Return the values for the placeholders in a symptom's texts."""
     symptom = symptom_match.symptom
-    names = _resource_values(incident, trouble, nodes) if symptom.agents else {}
+    names = _resource_values(data, trouble, nodes) if symptom.agents else {}
     if symptom.error_class:  # a parameter with such a name can be about something else
         names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
         names |= placeholder_values_in(clause_of(symptom_match.message))
@@ -286,22 +286,22 @@ def _placeholder_values(
         names = sap_names(names) | names
     if sap_sid := names.get("sap_sid") or names.get("SID"):
         names["sid"] = sap_sid.lower()  # as in the name of SAP's account
-    if users := _processes_using_path(incident, trouble, symptom, names):
+    if users := _processes_using_path(data, trouble, symptom, names):
         names["users"] = Phrase(" by {processes}", processes=describe_processes(users))
     subject = fill_template(symptom.subject, concrete_values(names))
     return {**names, "subject": subject} if subject else names
 
 
-def _resource_values(incident: Incident, trouble: Trouble, nodes: str | None) -> dict[str, str]:
+def _resource_values(data: ClusterData, trouble: Trouble, nodes: str | None) -> dict[str, str]:
     """Return placeholder values for a resource: its parameters, what failed, and a fence device's agent and plug."""
-    configured = parameters_at(incident, trouble.resource, trouble.time_us) if trouble.resource else None
+    configured = parameters_at(data, trouble.resource, trouble.time_us) if trouble.resource else None
     parameters = {} if configured is None else {**_DEFAULTS, **configured}
     names = {name: value for name, value in parameters.items() if value and not re.search(r"[{}\0]", value)}
     if trouble.has_agent_of("stonith") and trouble.agent != UNKNOWN_FENCE_AGENT:
         plug = names.get("plug") or names.get("port") or names.get("pcmk_host_list", "").split(" ")[0]
         names |= {"agent": trouble.agent_type, "plug": plug}
     node = trouble.node or Phrase("the node")
-    agent = agent_of(incident, trouble.resource) if trouble.resource else None
+    agent = agent_of(data, trouble.resource) if trouble.resource else None
     return names | {
         "resource": trouble.resource or Phrase("the resource"),
         "node": node,
@@ -313,12 +313,12 @@ def _resource_values(incident: Incident, trouble: Trouble, nodes: str | None) ->
 
 
 def _processes_using_path(
-    incident: Incident, trouble: Trouble, symptom: Symptom, names: Mapping[str, str]
+    data: ClusterData, trouble: Trouble, symptom: Symptom, names: Mapping[str, str]
 ) -> list[OpenFile]:
     """Return the processes that use the path which a symptom reports as busy."""
     if not symptom.in_use:
         return []
-    return path_users(incident, trouble.resource, trouble.node, str(fill_sentence(symptom.in_use, names)))
+    return path_users(data, trouble.resource, trouble.node, str(fill_sentence(symptom.in_use, names)))
 
 
 def _fill_text(symptom: Symptom, template: str, names: Mapping[str, str]) -> str:
@@ -344,14 +344,14 @@ def _distinct_check_steps(candidates: Sequence[CandidateCause]) -> Iterator[Step
 
 def _remedy(inquiry: Inquiry, steps: Sequence[Step]) -> tuple[str, ...]:
     """Return the steps that are useful in the cluster's last state: a stopped service cannot be queried."""
-    incident, resource = inquiry.incident, inquiry.resource
-    if any(map(_queries_service, steps)) and resource and inquiry.node in resource_location(incident, resource).stopped:
+    data, resource = inquiry.data, inquiry.resource
+    if any(map(_queries_service, steps)) and resource and inquiry.node in resource_location(data, resource).stopped:
         steps = [*_without_useless_steps(steps, _queries_service)]
         if all(isinstance(step, str) for step in steps):
             steps = [*_READ_LOG, *steps]
-    if has_log(incident, inquiry.node, inquiry.trouble.time_us, *SYSTEM_LOGS):
+    if has_log(data, inquiry.node, inquiry.trouble.time_us, *SYSTEM_LOGS):
         steps = [*_without_useless_steps(steps, _reads_system_log)]
-    return tuple(expand_steps(incident, steps, inquiry.named))
+    return tuple(expand_steps(data, steps, inquiry.named))
 
 
 def _without_useless_steps(steps: Sequence[Step], is_useless: Callable[[Step], bool]) -> Iterator[Step]:
@@ -381,7 +381,7 @@ def _reads_system_log(step: Step) -> bool:
 def _lines_about_account(inquiry: Inquiry) -> list[str]:
     """Return the logged lines that mention the message's account: a server logs more than it reveals to its client."""
     account = inquiry.named.get("account")
-    lines = messages_of(inquiry.incident, inquiry.trouble) if account else ()
+    lines = messages_of(inquiry.data, inquiry.trouble) if account else ()
     return [line.words for line in lines if account and has_name(line.words, account)]
 
 
@@ -390,7 +390,7 @@ def _steps_after_reboot(inquiry: Inquiry, symptom: Symptom) -> tuple[str, ...]:
     failed_us = inquiry.trouble.time_us
     if not (symptom.in_use and failed_us and inquiry.trouble.operation == "stop"):
         return ()
-    if not any(boot.time_us > failed_us for boot in boots_by_node(inquiry.incident).get(inquiry.node, ())):
+    if not any(boot.time_us > failed_us for boot in boots_by_node(inquiry.data).get(inquiry.node, ())):
         return ()
     words = {"node": inquiry.node, "resource": inquiry.resource}
     return (

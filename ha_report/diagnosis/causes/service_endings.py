@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
@@ -41,25 +41,25 @@ class ServiceEnd(NamedTuple):
     status: str = ""  # the exit status, or the name of the signal
 
 
-@per_incident
-def service_end(incident: Incident, trouble: Trouble) -> ServiceEnd | None:
+@per_cluster
+def service_end(data: ClusterData, trouble: Trouble) -> ServiceEnd | None:
     """Return how the service ended before its operation failed.  After a restart by hand, the failed start counts."""
-    ends = [] if trouble.timed_out or trouble.operation == "stop" else [*_ends_of_unit(incident, trouble)]
+    ends = [] if trouble.timed_out or trouble.operation == "stop" else [*_ends_of_unit(data, trouble)]
     if ends:
         return next((end for end in ends if end.by is EndedBy.ERROR), ends[0])
-    request = shutdown_request_line(incident, trouble)
+    request = shutdown_request_line(data, trouble)
     if not request:
         return None
     return ServiceEnd(EndedBy.REQUEST, request.time_us, request.source)
 
 
-def _ends_of_unit(incident: Incident, trouble: Trouble) -> Iterator[ServiceEnd]:
+def _ends_of_unit(data: ClusterData, trouble: Trouble) -> Iterator[ServiceEnd]:
     unit = unit_name(trouble.agent)
     if unit is None or trouble.period is None or trouble.failure is None:
         return
     results = dict(sorted(trouble.failure.first.sources, reverse=True))
     stopping = rf": Stopping (?:{re.escape(unit)} |Cluster Controlled {re.escape(trouble.agent_type)}\.)"
-    for time_us, line in lines_between(incident, trouble.node, *trouble.period):
+    for time_us, line in lines_between(data, trouble.node, *trouble.period):
         source = Source(line.file, line.line)
         is_earlier = line.line < results.get(line.file, 0) or time_us + SECOND <= trouble.period.end_us
         if f" {unit}: " in line.text and (ended := _PROCESS_ENDED.search(line.text)):
@@ -69,17 +69,17 @@ def _ends_of_unit(incident: Incident, trouble: Trouble) -> Iterator[ServiceEnd]:
             yield ServiceEnd(EndedBy.REQUEST, time_us, source)
 
 
-def was_ended_from_outside(incident: Incident, trouble: Trouble) -> bool:
+def was_ended_from_outside(data: ClusterData, trouble: Trouble) -> bool:
     """Say whether a running service was stopped or killed externally, so that its logged errors were not fatal."""
-    end = service_end(incident, trouble)
+    end = service_end(data, trouble)
     return trouble.operation == "monitor" and end is not None and end.by is not EndedBy.ERROR
 
 
-def shutdown_request_line(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
+def shutdown_request_line(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:
     """Return the line in which a service logs a shutdown request before the monitor failed."""
     if trouble.operation != "monitor" or trouble.time_us is None:
         return None
-    service_lines = (line for line in messages_of(incident, trouble) if line.origin is MessageOrigin.SERVICE)
+    service_lines = (line for line in messages_of(data, trouble) if line.origin is MessageOrigin.SERVICE)
     # The cluster's own stop can be in the same second as the trouble.
     return next(
         (

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.nodes.fence_devices import fence_agent_text
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.operations.failure_wording import reported_reason
@@ -37,13 +37,13 @@ _LESS_RELIABLE_KINDS = ("agent-warning", "agent-output")  # than the errors of a
 _FIRST_LINES = 10  # of an agent; a waiting one repeats itself
 
 
-def symptom_of_failure(incident: Incident, failure: Failure) -> FoundSymptom | None:
+def symptom_of_failure(data: ClusterData, failure: Failure) -> FoundSymptom | None:
     """Return the symptom that matches a message of a failed operation."""
-    return symptom_for(incident, from_failures.trouble_of_failure(incident, failure))
+    return symptom_for(data, from_failures.trouble_of_failure(data, failure))
 
 
-@per_incident
-def symptom_for(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
+@per_cluster
+def symptom_for(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     """Return the most direct symptom that names a cause, or else the first that only restates the failure.
 
     An agent that timed out has logged why it was waiting. That explains the timeout only if the symptom says so.
@@ -52,18 +52,16 @@ def symptom_for(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
         return None
     symptom_match = _first_with_cause(_agent_symptoms(trouble))
     if symptom_match is None or symptom_match.symptom.restates or trouble.timed_out:
-        symptom_match = _first_with_cause(
-            filter(None, (_service_symptom(incident, trouble), symptom_match)), symptom_match
-        )
+        symptom_match = _first_with_cause(filter(None, (_service_symptom(data, trouble), symptom_match)), symptom_match)
     elif (
         _is_client_error(trouble, symptom_match)
-        and (service_symptom := _service_symptom(incident, trouble))
+        and (service_symptom := _service_symptom(data, trouble))
         and _is_more_specific(trouble, service_symptom)
     ):
         symptom_match = service_symptom
-    lacks_reason = symptom_match.symptom.restates if symptom_match else _is_agent_silent(incident, trouble)
+    lacks_reason = symptom_match.symptom.restates if symptom_match else _is_agent_silent(data, trouble)
     if lacks_reason:
-        symptom_match = _pasted_symptom(incident, trouble) or symptom_match
+        symptom_match = _pasted_symptom(data, trouble) or symptom_match
     if symptom_match is None or symptom_match.symptom.waits or symptom_match.is_from_service or not trouble.timed_out:
         return symptom_match
     return None
@@ -112,29 +110,29 @@ def _does_not_apply(trouble: Trouble, symptom: Symptom, message: str) -> bool:
     )
 
 
-def _service_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
+def _service_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     """Return the symptom for the service's own messages, in the system log or its own log.
 
     If the agent timed out waiting for the service, such a message shows that more time would not have helped.
     """
-    lines = [line for line in messages_of(incident, trouble) if line.origin is MessageOrigin.SERVICE]
-    if was_ended_from_outside(incident, trouble):
+    lines = [line for line in messages_of(data, trouble) if line.origin is MessageOrigin.SERVICE]
+    if was_ended_from_outside(data, trouble):
         lines = [line for line in lines if line.speaker == "systemd"]
-    if _symptom_in_lines(incident, trouble, lines) is None:
+    if _symptom_in_lines(data, trouble, lines) is None:
         return None
-    unrelated = irrelevant_messages(incident, trouble)
+    unrelated = irrelevant_messages(data, trouble)
     lines = [line for line in lines if without_varying_numbers(line.words) not in unrelated]
-    symptom_match = _symptom_in_lines(incident, trouble, lines)
+    symptom_match = _symptom_in_lines(data, trouble, lines)
     if symptom_match is None or symptom_match.symptom.breadth != BREADTH_ALL_AGENTS:
         return symptom_match
     # Generic error texts count only in the deciding line.
-    deciding = deciding_line(incident, trouble)
+    deciding = deciding_line(data, trouble)
     deciding_lines = []
     if deciding and without_varying_numbers(deciding.words) not in unrelated:
         deciding_lines = [deciding._replace(text=deciding.words), deciding]
     systemd_lines = [line for line in lines if line.speaker == "systemd"]
     return _first_with_cause(
-        filter(None, (_symptom_in_lines(incident, trouble, group) for group in (deciding_lines, systemd_lines)))
+        filter(None, (_symptom_in_lines(data, trouble, group) for group in (deciding_lines, systemd_lines)))
     )
 
 
@@ -159,13 +157,13 @@ def _is_more_specific(trouble: Trouble, service_symptom: FoundSymptom) -> bool:
     return not service_symptom.symptom.restates and not only_finds_service_down(service_symptom.message)
 
 
-def _symptom_in_lines(incident: Incident, trouble: Trouble, lines: Iterable[ProgramMessage]) -> FoundSymptom | None:
+def _symptom_in_lines(data: ClusterData, trouble: Trouble, lines: Iterable[ProgramMessage]) -> FoundSymptom | None:
     """Return the symptom for a service's lines. systemd:nginx also uses the symptoms of the nginx agent."""
     texts = []
     for line in lines:
         has_header = line.text != line.words
         if has_header:
-            texts.append(text_and_level(incident.fields_of(line.text).message)[0])
+            texts.append(text_and_level(data.fields_of(line.text).message)[0])
         texts.append(line.text)
     agents = dict.fromkeys((trouble.agent, trouble.agent_type or None))
     symptom_match = _first_with_cause(filter(None, (_match_messages(trouble, agent, texts) for agent in agents)))
@@ -177,18 +175,18 @@ def _is_about_parameter(trouble: Trouble, symptom: Symptom) -> bool:
     return unit_name(trouble.agent) is not None and "parameter" in symptom.title_names and not symptom.is_site_specific
 
 
-def _is_agent_silent(incident: Incident, trouble: Trouble) -> bool:
+def _is_agent_silent(data: ClusterData, trouble: Trouble) -> bool:
     """Say whether the agent of a failed operation names no cause, in any words."""
     if trouble.failure is None:
         return False
-    reason = reported_reason(incident, trouble.failure)
+    reason = reported_reason(data, trouble.failure)
     return reason is None or clarity(reason) < Clarity.EVENT
 
 
-def _pasted_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
+def _pasted_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     """Return the symptom for the clearest pasted line that names a cause. It may not concern this trouble."""
-    for line in messages_of(incident, trouble):
-        symptom_match = _symptom_in_lines(incident, trouble, [line]) if line.origin is MessageOrigin.PASTE else None
+    for line in messages_of(data, trouble):
+        symptom_match = _symptom_in_lines(data, trouble, [line]) if line.origin is MessageOrigin.PASTE else None
         if (
             symptom_match
             and not symptom_match.symptom.restates
@@ -223,9 +221,9 @@ def symptom_without_context(lines: Sequence[PastedLine]) -> tuple[FoundSymptom, 
     return None
 
 
-def has_error(incident: Incident) -> bool:
+def has_error(data: ClusterData) -> bool:
     """Say whether a text that is not a cluster log contains a definite error or a known symptom."""
-    lines = unresolved_lines(incident)
+    lines = unresolved_lines(data)
     return any(line.is_sure for line in lines) or symptom_without_context(lines) is not None
 
 

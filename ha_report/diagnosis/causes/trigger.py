@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.changes.model import FILE, PACKAGE, Change
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import VENDOR_AGENTS
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import OcfRc, Source, has_name
@@ -66,7 +66,7 @@ class Trigger(NamedTuple):
 
 
 class _Search(NamedTuple):
-    incident: Incident
+    data: ClusterData
     trouble: Trouble
     node: str
     activities: list[Activity]
@@ -75,13 +75,13 @@ class _Search(NamedTuple):
     symptom: Symptom | None  # the row that may list the changes which are typical of the error
 
 
-def trigger_of(incident: Incident, decision: Decision) -> Trigger | None:
+def trigger_of(data: ClusterData, decision: Decision) -> Trigger | None:
     """Return what touched the object of a failed operation's cause, or stopped its service."""
     trouble, cause = decision.trouble, decision.cause
     if (
         trouble.node is None
         or cause.kind in (CauseKind.JOB, CauseKind.INSTANCE)
-        or trouble.failure not in _searched_failures(incident)
+        or trouble.failure not in _searched_failures(data)
     ):
         return None
     message = _deciding_message(decision)
@@ -90,16 +90,16 @@ def trigger_of(incident: Incident, decision: Decision) -> Trigger | None:
         symptom = cause.symptom
     culprit = (decision.fact or cause).culprit or ""
     subjects = [culprit] if culprit.startswith("/") else [*filter(None, [culprit]), *subjects_of(message)]
-    if link := missing_link_target(incident, trouble.node, culprit):
+    if link := missing_link_target(data, trouble.node, culprit):
         subjects.append(link[0])
     # Without an object, an error or a known end, only a stop command since the last good monitor can be the trigger.
-    looks_far_back = bool(subjects or message.errors or symptom or service_end(incident, trouble))
-    activities = _activities_since_last_success(incident, trouble, looks_far_back=looks_far_back)
+    looks_far_back = bool(subjects or message.errors or symptom or service_end(data, trouble))
+    activities = _activities_since_last_success(data, trouble, looks_far_back=looks_far_back)
     if not activities:
         return None
-    search = _Search(incident, trouble, trouble.node, activities, message=message, subjects=subjects, symptom=symptom)
+    search = _Search(data, trouble, trouble.node, activities, message=message, subjects=subjects, symptom=symptom)
     finders = [_find_port_holders, _find_mentions_of_subject, _find_edits_of_subject, _find_typical_changes]
-    if was_ended_from_outside(incident, trouble) and not culprit.startswith("/"):
+    if was_ended_from_outside(data, trouble) and not culprit.startswith("/"):
         finders = [_find_stop_commands, _find_job_at_stop]
     elif trouble.rc == OcfRc.NOT_RUNNING and not message.errors:
         finders.append(_find_stop_commands)
@@ -121,24 +121,24 @@ def _deciding_message(decision: Decision) -> Message:
     return classify_message(line.words)
 
 
-@per_incident
-def _searched_failures(incident: Incident) -> frozenset[Failure]:
+@per_cluster
+def _searched_failures(data: ClusterData) -> frozenset[Failure]:
     """Return the latest failures, those in the asked window first."""
-    ordered = sorted(failures(incident), key=lambda failure: incident.asked.holds(failure.time_us))
+    ordered = sorted(failures(data), key=lambda failure: data.asked.holds(failure.time_us))
     return frozenset(ordered[-_MAX_SEARCHES:])
 
 
-def _activities_since_last_success(incident: Incident, trouble: Trouble, *, looks_far_back: bool) -> list[Activity]:
+def _activities_since_last_success(data: ClusterData, trouble: Trouble, *, looks_far_back: bool) -> list[Activity]:
     resource, node = trouble.resource, trouble.node
-    runs = run_intervals_of(incident, resource)
+    runs = run_intervals_of(data, resource)
     if node is None or trouble.time_us is None or trouble.period is None:
         return []
-    onset_us = onset_of(incident, resource, trouble.time_us)
+    onset_us = onset_of(data, resource, trouble.time_us)
     since_us = trouble.period.begin_us
     if runs and looks_far_back:
         first_us = runs[0].begin_us if runs[0].first.is_exact else 0
-        since_us = last_good_start(incident, resource, node, onset_us) or first_us
-    activities = activities_before(incident, node, trouble.time_us, since_us)
+        since_us = last_good_start(data, resource, node, onset_us) or first_us
+    activities = activities_before(data, node, trouble.time_us, since_us)
     return [activity for activity in activities if since_us - since_us % SECOND <= activity.begin_us <= onset_us]
 
 
@@ -158,7 +158,7 @@ def _names_service(search: _Search, text: str) -> bool:
 
 
 def _find_stop_commands(search: _Search) -> Iterator[Trigger]:
-    end, period = service_end(search.incident, search.trouble), search.trouble.period
+    end, period = service_end(search.data, search.trouble), search.trouble.period
     if not period:
         return
     for trigger in _candidates_from_texts(search):
@@ -174,7 +174,7 @@ def _find_stop_commands(search: _Search) -> Iterator[Trigger]:
 
 def _find_job_at_stop(search: _Search) -> Iterator[Trigger]:
     """Yield the job that had begun last, and not yet ended, when the service was asked to stop."""
-    end = service_end(search.incident, search.trouble)
+    end = service_end(search.data, search.trouble)
     if end is None or end.by is not EndedBy.REQUEST or end.source is None:
         return
     recent = (job for job in search.activities if job.change is None and end.time_us - job.begin_us <= TRIGGER_TO_EXIT)
@@ -195,9 +195,9 @@ def _find_port_holders(search: _Search) -> Iterator[Trigger]:
     ports = (
         int(subject) for subject in search.subjects if subject.isdecimal() and Error.IN_USE in search.message.errors
     )
-    for holder in filter(None, (listener_on(search.incident, search.node, port) for port in ports)):
+    for holder in filter(None, (listener_on(search.data, search.node, port) for port in ports)):
         for activity in search.activities:
-            lines = " ".join(search.incident.quotes.evidence(source).text for _, source in activity.texts[:2])
+            lines = " ".join(search.data.quotes.evidence(source).text for _, source in activity.texts[:2])
             is_named = has_name(lines, str(holder.port)) and (holder.process is None or holder.process in lines)
             if not activity.is_stop and (f"[{holder.pid}]: " in lines or is_named):
                 yield Trigger(activity)
@@ -238,11 +238,11 @@ def _changed_before_failure_us(search: _Search, subject: str) -> int | None:
 
 def _changed_us(search: _Search, subject: str) -> int | None:
     """Return when a file or its mode was last changed, if that can be the fault."""
-    status = status_of(search.incident, search.node, subject)
+    status = status_of(search.data, search.node, subject)
     if status is None or search.message.errors & {Error.NO_SPACE, Error.LOCKED, Error.READ_ONLY}:
         return None
     if not status.exists:  # its directory was written when it went away
-        folder = status_of(search.incident, search.node, posixpath.dirname(subject))
+        folder = status_of(search.data, search.node, posixpath.dirname(subject))
         is_service_directory = folder is not None and not _SYSTEM_DIRECTORY.fullmatch(folder.path)
         return folder.modified_us if folder and is_service_directory else None
     if status.kind == "file" or status.changed_us != status.modified_us:
@@ -325,14 +325,14 @@ def trigger_clause(trigger: Trigger | None, decision: Decision) -> str | None:
     return None if subject == culprit else trigger.activity.clause
 
 
-def trigger_parts(incident: Incident, trigger: Trigger, trouble: Trouble) -> Iterator[Part]:
+def trigger_parts(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Iterator[Part]:
     """Yield what the trigger did and when, after the job or package that was under way."""
     if trigger.parent:
-        yield _trigger_part(incident, Trigger(trigger.parent), trouble)
-    yield _trigger_part(incident, trigger, trouble)
+        yield _trigger_part(data, Trigger(trigger.parent), trouble)
+    yield _trigger_part(data, trigger, trouble)
 
 
-def _trigger_part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
+def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part:
     activity = trigger.activity
     words = {"node": trouble.node, "time": format_time(activity.begin_us)}
     if activity.change:
@@ -342,7 +342,7 @@ def _trigger_part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Par
             sentence = Phrase(
                 "{change} at {time}, with {program}.", change=activity.change.sentence, program=program, **words
             )
-        return Part(Aspect.CHANGED, sentence, quotes(incident, activity.change.sources), is_trigger=True)
+        return Part(Aspect.CHANGED, sentence, quotes(data, activity.change.sources), is_trigger=True)
     first = activity.texts[0][1]
     sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
     if trigger.words and (trigger.source != first or edits_accounts(activity)):
@@ -352,17 +352,17 @@ def _trigger_part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Par
             words=trigger.words,
             **words,
         )
-    return Part(Aspect.CHANGED, sentence, quotes(incident, (first, trigger.source)), is_trigger=True)
+    return Part(Aspect.CHANGED, sentence, quotes(data, (first, trigger.source)), is_trigger=True)
 
 
-def triggering_change_part(incident: Incident, change: Change) -> Part:
+def triggering_change_part(data: ClusterData, change: Change) -> Part:
     """Return the part that tells a change which a rule has found to be the trigger."""
     sentence = Phrase("{change} at {time}.", change=change.sentence, time=format_time(change.time_us))
-    return Part(Aspect.CHANGED, sentence, quotes(incident, change.sources), is_trigger=True)
+    return Part(Aspect.CHANGED, sentence, quotes(data, change.sources), is_trigger=True)
 
 
 def with_trigger_step(
-    incident: Incident, steps: tuple[str, ...], trigger: Trigger, decision: Decision
+    data: ClusterData, steps: tuple[str, ...], trigger: Trigger, decision: Decision
 ) -> tuple[str, ...]:
     """Add a step about a job or a tool before the clean-up, since it would do the same again."""
     actor, trouble, culprit = trigger.activity, decision.trouble, decision.cause.culprit or ""
@@ -370,7 +370,7 @@ def with_trigger_step(
         return steps  # it does not recur, or the step that frees the port disables it
     words = {"name": actor.name, "resource": trouble.resource, "node": trouble.node}
     index = steps.index(CLEAN_UP) if CLEAN_UP in steps else len(steps)
-    if was_ended_from_outside(incident, trouble) and not culprit.startswith("/"):
+    if was_ended_from_outside(data, trouble) and not culprit.startswith("/"):
         step = Phrase(
             "Check where {name} stops or signals the service of {resource}, and change that on all nodes.", **words
         )

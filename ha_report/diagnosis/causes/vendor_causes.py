@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import COMMAND_ENDS_INSTANCE, JOB_STALLS_INSTANCE
@@ -25,9 +25,9 @@ from ha_report.vendors.vendor_errors import VendorError, error_stack, stalled_de
 from ha_report.wording.phrases import format_time
 
 
-def deciding_symptom(incident: Incident, trouble: Trouble, found: FoundSymptom | None) -> FoundSymptom | None:
+def deciding_symptom(data: ClusterData, trouble: Trouble, found: FoundSymptom | None) -> FoundSymptom | None:
     """Return the row for the error that made the instance give up, in place of one for what the agent tried next."""
-    errors = [error.words for error in error_stack(incident, trouble)]
+    errors = [error.words for error in error_stack(data, trouble)]
     if not errors or (found and found.symptom.is_site_specific):
         return found
     match = symptom_in_messages(trouble.agent, [" ".join(errors)])
@@ -36,9 +36,9 @@ def deciding_symptom(incident: Incident, trouble: Trouble, found: FoundSymptom |
     return match._replace(message=next(filter(match.symptom.search, errors), errors[0]), is_from_service=True)
 
 
-def with_deciding_error(incident: Incident, trouble: Trouble, said: Testimony, row: Cause | None) -> Testimony:
+def with_deciding_error(data: ClusterData, trouble: Trouble, said: Testimony, row: Cause | None) -> Testimony:
     """Make that error the message to quote and to explain."""
-    stack = error_stack(incident, trouble)
+    stack = error_stack(data, trouble)
     symptom = row.symptom if row and row.basis.names_cause else None
     if not stack or (symptom and not stack[0].has_code):  # traces have errors in normal operation, too
         return said
@@ -53,9 +53,9 @@ def _quoted_error(error: VendorError) -> ProgramMessage:
     return _quoted(error.message)._replace(source=Source(file, number), words=error.words, text=text)
 
 
-def instance_causes(incident: Incident, trouble: Trouble, known: Cause) -> Iterator[Cause]:
+def instance_causes(data: ClusterData, trouble: Trouble, known: Cause) -> Iterator[Cause]:
     """Yield what ended or stalled the instance.  `known` is what its row or its rule says."""
-    if move := arrival_of_central_services(incident, trouble):
+    if move := arrival_of_central_services(data, trouble):
         yield Cause(
             kind=CauseKind.INSTANCE,
             basis=Basis.STATED,
@@ -65,27 +65,27 @@ def instance_causes(incident: Incident, trouble: Trouble, known: Cause) -> Itera
             fix=(Phrase("Nothing needs repair: enrepserver exits once the enqueue server has taken its lock table."),),
             key=("handed over",),
         )
-    elif end := first_end(incident, trouble):
-        yield _with_reason_for_abort(incident, trouble, end, _cause_of_end(incident, trouble, end))
+    elif end := first_end(data, trouble):
+        yield _with_reason_for_abort(data, trouble, end, _cause_of_end(data, trouble, end))
     elif trouble.operation == "monitor" and not trouble.timed_out:
-        yield from _causes_of_exit(incident, trouble, known)
+        yield from _causes_of_exit(data, trouble, known)
     if trouble.timed_out or (known.symptom and known.symptom.waits):
-        yield from _causes_of_stall(incident, trouble, known)
+        yield from _causes_of_stall(data, trouble, known)
 
 
-def _with_reason_for_abort(incident: Incident, trouble: Trouble, end: InstanceEnd, cause: Cause) -> Cause:
+def _with_reason_for_abort(data: ClusterData, trouble: Trouble, end: InstanceEnd, cause: Cause) -> Cause:
     """Quote the error before a SIGABRT, which a program sends itself when it cannot go on."""
     if end.signal != "SIGABRT" or end.command:
         return cause
-    for error in error_stack(incident, trouble)[:1]:
+    for error in error_stack(data, trouble)[:1]:
         if error.message is not end.message and error.message.time_us <= end.message.time_us:
             return cause._replace(basis=Basis.QUOTED, confidence=CAUSE_UNKNOWN, message=_quoted_error(error), fix=())
     return cause
 
 
-def _causes_of_exit(incident: Incident, trouble: Trouble, known: Cause) -> Iterator[Cause]:
+def _causes_of_exit(data: ClusterData, trouble: Trouble, known: Cause) -> Iterator[Cause]:
     """Yield the process that ended first, or how the monitor failed, with the error in the traces."""
-    errors, exited = error_stack(incident, trouble), first_exit(incident, trouble)
+    errors, exited = error_stack(data, trouble), first_exit(data, trouble)
     dead_process = errors[0].dead_process if errors else None
     if exited is None and dead_process is None and (known.symptom or not errors):
         return
@@ -116,7 +116,7 @@ def _quoted(message: LogMessage) -> ProgramMessage:
     )
 
 
-def _cause_of_end(incident: Incident, trouble: Trouble, end: InstanceEnd) -> Cause:
+def _cause_of_end(data: ClusterData, trouble: Trouble, end: InstanceEnd) -> Cause:
     clause, sources = _end_clause(end), [end.message.source]
     if end.command and end.command.message is not end.message:
         words = {"what": clause, "user": end.command.user, "account": end.command.account}
@@ -126,7 +126,7 @@ def _cause_of_end(incident: Incident, trouble: Trouble, end: InstanceEnd) -> Cau
             clause = Phrase("{what}, just after {user} ran a command as {account}", **words)
         sources.append(end.command.message.source)
     elif end.kind is not EndKind.CRASHED and (end.command is None or end.command.user == "root"):
-        job = _job_at(incident, trouble, end_of_moment(end.message.time_us))
+        job = _job_at(data, trouble, end_of_moment(end.message.time_us))
         if job:
             clause = Phrase("{what}, after {occasion}", what=clause, occasion=job.clause)
             sources.append(job.texts[0][1])
@@ -138,7 +138,7 @@ def _cause_of_end(incident: Incident, trouble: Trouble, end: InstanceEnd) -> Cau
         clause=clause,
         message=_quoted(end.message),
         sources=tuple(sources),
-        parts=(Part(Aspect.CAUSE, when, quotes(incident, sources[::-1])),),
+        parts=(Part(Aspect.CAUSE, when, quotes(data, sources[::-1])),),
         fix=tuple(_steps_for_end(trouble, end)),
         key=(end.kind.value, str(end.process)),
     )
@@ -192,8 +192,8 @@ def _steps_for_end(trouble: Trouble, end: InstanceEnd) -> Iterator[str]:
         )
 
 
-def _causes_of_stall(incident: Incident, trouble: Trouble, known: Cause) -> Iterator[Cause]:
-    if report := stalled_dependency(incident, trouble):
+def _causes_of_stall(data: ClusterData, trouble: Trouble, known: Cause) -> Iterator[Cause]:
+    if report := stalled_dependency(data, trouble):
         if report.program == "kernel":
             step = Phrase(
                 "Find out why the NFS server did not respond. Check which of the instance's directories it holds:"
@@ -214,7 +214,7 @@ def _causes_of_stall(incident: Incident, trouble: Trouble, known: Cause) -> Iter
             fix=fix,
             key=(str(report.program),),
         )
-    elif trouble.time_us and (job := _job_at(incident, trouble, trouble.time_us)) and job.is_job:
+    elif trouble.time_us and (job := _job_at(data, trouble, trouble.time_us)) and job.is_job:
         step = Phrase(
             "Only the timing points to {job}. Check whether it freezes or overloads what the instance uses.",
             job=job.name,
@@ -223,17 +223,17 @@ def _causes_of_stall(incident: Incident, trouble: Trouble, known: Cause) -> Iter
             kind=CauseKind.INSTANCE,
             basis=Basis.NONE,
             clause=Phrase("{what} while {job} was running", what=known.clause, job=job.name),
-            parts=(Part(Aspect.OPEN, step, quotes(incident, [job.texts[0][1]])),),
+            parts=(Part(Aspect.OPEN, step, quotes(data, [job.texts[0][1]])),),
             fix=(),
         )
 
 
-def _job_at(incident: Incident, trouble: Trouble, time_us: int) -> Activity | None:
+def _job_at(data: ClusterData, trouble: Trouble, time_us: int) -> Activity | None:
     """Return the only job that had begun shortly before a time, and was still running or had only just begun."""
     if trouble.node is None or trouble.time_us is None:
         return None
     jobs = {}
-    for job in activities_before(incident, trouble.node, trouble.time_us, time_us - JOB_STALLS_INSTANCE):
+    for job in activities_before(data, trouble.node, trouble.time_us, time_us - JOB_STALLS_INSTANCE):
         age_us = time_us - job.begin_us
         if job.change or job.is_stop or job.name.startswith("SAP") or not 0 <= age_us <= JOB_STALLS_INSTANCE:
             continue

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
 from ha_report.cluster.config.lookups import (
     CLONES,
@@ -34,79 +34,77 @@ _DEFAULT_TIMEOUT_MS = 20_000  # of operations
 _TOKEN_COEFFICIENT_MS = 650  # corosync.conf(5)
 
 
-def configuration_of(incident: Incident) -> Configuration:
+def configuration_of(data: ClusterData) -> Configuration:
     """Return the latest configuration; an empty one if there is none."""
-    return next(configurations(incident), Configuration("none"))
+    return next(configurations(data), Configuration("none"))
 
 
-def needs_configuration(incident: Incident) -> UnmetCondition:
+def needs_configuration(data: ClusterData) -> UnmetCondition:
     """Require a configuration: return the missing file if there is none."""
-    return None if any(configurations(incident)) else [NO_CIB]
+    return None if any(configurations(data)) else [NO_CIB]
 
 
-@per_incident
-def is_configuration_complete(incident: Incident) -> bool:
+@per_cluster
+def is_configuration_complete(data: ClusterData) -> bool:
     """Say whether the configuration is complete, so that anything absent from it is really not configured."""
-    configuration = configuration_of(incident)
+    configuration = configuration_of(data)
     has_nodes = bool(configuration.nodes)  # a CIB that was built offline has no properties
     return (
-        configuration.is_whole
-        and bool(configuration.properties or has_nodes)
-        and not is_configuration_truncated(incident)
+        configuration.is_whole and bool(configuration.properties or has_nodes) and not is_configuration_truncated(data)
     )
 
 
-def is_configuration_truncated(incident: Incident) -> bool:
+def is_configuration_truncated(data: ClusterData) -> bool:
     """Say whether the end of the configuration's file is missing."""
-    incomplete = {entry.path for entry in incident.inputs if not entry.is_whole}
-    return any(file.facts is configuration_of(incident) and file.file in incomplete for file in incident.facts)
+    incomplete = {entry.path for entry in data.inputs if not entry.is_whole}
+    return any(file.facts is configuration_of(data) and file.file in incomplete for file in data.facts)
 
 
-@per_incident
-def primitives(incident: Incident) -> list[ConfiguredResource]:
+@per_cluster
+def primitives(data: ClusterData) -> list[ConfiguredResource]:
     """Return the primitives other than fence devices."""
-    return [resource for resource in _all_primitives(incident) if not _is_device(resource)]
+    return [resource for resource in _all_primitives(data) if not _is_device(resource)]
 
 
-@per_incident
-def devices(incident: Incident) -> list[ConfiguredResource]:
+@per_cluster
+def devices(data: ClusterData) -> list[ConfiguredResource]:
     """Return the fence devices."""
-    return [resource for resource in _all_primitives(incident) if _is_device(resource)]
+    return [resource for resource in _all_primitives(data) if _is_device(resource)]
 
 
-def _all_primitives(incident: Incident) -> list[ConfiguredResource]:
-    return [resource for resource in configuration_of(incident).resources if resource.kind == "primitive"]
+def _all_primitives(data: ClusterData) -> list[ConfiguredResource]:
+    return [resource for resource in configuration_of(data).resources if resource.kind == "primitive"]
 
 
 def _is_device(resource: ConfiguredResource) -> bool:
     return resource.has_agent_of("stonith")
 
 
-def resources_with_agent(incident: Incident, *agents: str) -> list[ConfiguredResource]:
+def resources_with_agent(data: ClusterData, *agents: str) -> list[ConfiguredResource]:
     """Return the primitives and fence devices with these agents, which are named without class and provider."""
-    return [resource for resource in _all_primitives(incident) if agent_type(resource.agent) in agents]
+    return [resource for resource in _all_primitives(data) if agent_type(resource.agent) in agents]
 
 
-def clone_of(incident: Incident, name: str) -> ConfiguredResource | None:
+def clone_of(data: ClusterData, name: str) -> ConfiguredResource | None:
     """Return the clone or bundle that holds a resource."""
-    return next((parent for parent in parents_of(incident, name) if parent.kind in CLONES), None)
+    return next((parent for parent in parents_of(data, name) if parent.kind in CLONES), None)
 
 
-def meta_of(incident: Incident, resource: ConfiguredResource, name: str) -> tuple[str | None, Source | None]:
+def meta_of(data: ClusterData, resource: ConfiguredResource, name: str) -> tuple[str | None, Source | None]:
     """Return a meta attribute that a resource has, inherits or gets by default, and where it is set."""
-    for level in (resource, *parents_of(incident, resource.id)):
+    for level in (resource, *parents_of(data, resource.id)):
         if name in level.meta:
             return level.meta[name], level.source
-    configuration = configuration_of(incident)
+    configuration = configuration_of(data)
     return configuration.rsc_defaults.get(name), configuration.rsc_default_sources.get(name)
 
 
-def timeout_ms(incident: Incident, resource: ConfiguredResource, operation: str, interval_ms: int | None = None) -> int:
+def timeout_ms(data: ClusterData, resource: ConfiguredResource, operation: str, interval_ms: int | None = None) -> int:
     """Return an operation's timeout.
 
     Among several monitors, use the one with this interval, or else the longest timeout.
     """
-    configuration = configuration_of(incident)
+    configuration = configuration_of(data)
     default = configuration.op_defaults.get("timeout") or configuration.properties.get("default-action-timeout")
     default_ms = milliseconds(default) or _DEFAULT_TIMEOUT_MS
     named = [configured for configured in resource.operations if configured.name == operation]
@@ -119,15 +117,15 @@ def format_seconds(duration_ms: float) -> str:
     return f"{duration_ms / 1000:.1f}".removesuffix(".0")
 
 
-@per_incident
-def full_nodes(incident: Incident) -> list[str]:
+@per_cluster
+def full_nodes(data: ClusterData) -> list[str]:
     """Return the nodes that run corosync or Heartbeat: no remote and guest nodes."""
-    others = {node.name for node in incident.nodes if {"remote", "guest", "ping"} & set(node.roles)}
-    for resource in primitives(incident):
+    others = {node.name for node in data.nodes if {"remote", "guest", "ping"} & set(node.roles)}
+    for resource in primitives(data):
         node_name = resource.id if resource.agent == REMOTE_AGENT else resource.meta.get("remote-node", "")
         others.add(node_name)
-    names = [name for name in known_nodes(incident) if name not in others]
-    return names or [member.name for member in corosync_node_list(incident) if member.name]
+    names = [name for name in known_nodes(data) if name not in others]
+    return names or [member.name for member in corosync_node_list(data) if member.name]
 
 
 def format_values_by_node(values: dict[str, str]) -> str:
@@ -140,10 +138,10 @@ def format_values_by_node(values: dict[str, str]) -> str:
     )
 
 
-@per_incident
-def system_facts_by_name(incident: Incident, node: str, field: str) -> dict[str, Any]:
+@per_cluster
+def system_facts_by_name(data: ClusterData, node: str, field: str) -> dict[str, Any]:
     """Return one field of a node's system facts, indexed by name or path."""
-    return {row[0]: row for row in getattr(system_of(incident, node), field)}
+    return {row[0]: row for row in getattr(system_of(data, node), field)}
 
 
 class CheckedService(NamedTuple):
@@ -161,28 +159,28 @@ class CheckedService(NamedTuple):
         return len(self.runs_on) <= 1 and usable <= set(nodes)
 
 
-@per_incident
-def services(incident: Incident) -> list[CheckedService]:
+@per_cluster
+def services(data: ClusterData) -> list[CheckedService]:
     """Return the primitives that are not disabled and not inside a bundle; none without a CIB."""
-    cib = latest_cib(incident)
+    cib = latest_cib(data)
     absent: frozenset[str] = frozenset()
     if cib:
         absent = frozenset(node.name for node in cib.cluster.nodes if not node.is_available)
     checked_services = []
-    for resource in primitives(incident):
-        instances = instances_of(incident).get(resource.id)
+    for resource in primitives(data):
+        instances = instances_of(data).get(resource.id)
         if instances and instances[0].meta.get("target-role", "").lower() != "stopped":
             runs_on = list(dict.fromkeys(node.name for instance in instances for node in instance.active_on))
-            allowed = _allowed_with_colocations(incident, instances[0])
+            allowed = _allowed_with_colocations(data, instances[0])
             spares = [node for node in allowed if node not in runs_on]
             checked_services.append(CheckedService(resource, instances, runs_on, spares, absent))
     return checked_services
 
 
-@per_incident
-def instances_of(incident: Incident) -> dict[str, list[Resource]]:
+@per_cluster
+def instances_of(data: ClusterData) -> dict[str, list[Resource]]:
     """Return the instances of each primitive outside bundles."""
-    cib = latest_cib(incident)
+    cib = latest_cib(data)
     instances = defaultdict(list)
     if cib:
         for outer in cib.cluster.resources:
@@ -194,9 +192,9 @@ def instances_of(incident: Incident) -> dict[str, list[Resource]]:
     return dict(instances)
 
 
-def _allowed_with_colocations(incident: Incident, resource: Resource) -> list[str]:
+def _allowed_with_colocations(data: ClusterData, resource: Resource) -> list[str]:
     """Return the nodes allowed for a resource and for everything that it must be colocated with."""
-    allowed = allowed_nodes(incident, resource, MOVE_CONSTRAINT_PREFIXES)
+    allowed = allowed_nodes(data, resource, MOVE_CONSTRAINT_PREFIXES)
     waiting, seen = [resource], {resource}
     while waiting:
         for ancestor in with_ancestors(waiting.pop()):
@@ -205,17 +203,17 @@ def _allowed_with_colocations(incident: Incident, resource: Resource) -> list[st
                 if colocation.score >= INFINITY and colocation.attribute == "#uname" and primary not in seen:
                     seen.add(primary)
                     waiting.append(primary)
-    others = {frozenset(allowed_nodes(incident, other, MOVE_CONSTRAINT_PREFIXES)) for other in seen}
+    others = {frozenset(allowed_nodes(data, other, MOVE_CONSTRAINT_PREFIXES)) for other in seen}
     return [node for node in allowed if all(node in nodes for nodes in others)]
 
 
-@per_incident
-def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ...] = ()) -> list[str]:
+@per_cluster
+def allowed_nodes(data: ClusterData, resource: Resource, ignored: tuple[str, ...] = ()) -> list[str]:
     """Return the nodes that location constraints allow, skipping constraints whose ids begin with `ignored`.
 
     Node health is ignored, since it is temporary.
     """
-    cib = latest_cib(incident)
+    cib = latest_cib(data)
     nodes = [node for node in cib.cluster.nodes if not node.is_in_bundle] if cib else []
     is_symmetric = cib is not None and is_on(cib.cluster.options, "symmetric-cluster")
     is_exclusive = any(ancestor.exclusive_probes for ancestor in with_ancestors(resource))
@@ -228,57 +226,57 @@ def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ..
     return [node.name for node in nodes if scores.get(node.id, -1) >= 0 and not (needs_full_node and node.is_remote)]
 
 
-@per_incident
-def corosync_files(incident: Incident, field: str) -> dict[str | None, dict[str, Setting]]:
+@per_cluster
+def corosync_files(data: ClusterData, field: str) -> dict[str | None, dict[str, Setting]]:
     """Return for each node the newest "settings" of corosync.conf, or those that corosync has "loaded"."""
-    files = ((file.node, file.facts) for file in incident.facts if isinstance(file.facts, StackFacts))
+    files = ((file.node, file.facts) for file in data.facts if isinstance(file.facts, StackFacts))
     return {node: {row.name: row for row in rows} for node, facts in files if (rows := getattr(facts, field))}
 
 
-@per_incident
-def corosync_settings(incident: Incident) -> dict[str, Setting]:
+@per_cluster
+def corosync_settings(data: ClusterData) -> dict[str, Setting]:
     """Return the settings that corosync runs with, else those of its file; empty if neither is known."""
-    loaded = (rows for rows in corosync_files(incident, "loaded").values() if "totem.version" in rows)
-    return next(loaded, None) or max(corosync_files(incident, "settings").values(), key=len, default={})
+    loaded = (rows for rows in corosync_files(data, "loaded").values() if "totem.version" in rows)
+    return next(loaded, None) or max(corosync_files(data, "settings").values(), key=len, default={})
 
 
-def corosync_number(incident: Incident, name: str) -> int | None:
+def corosync_number(data: ClusterData, name: str) -> int | None:
     """Return a setting of corosync that is a number."""
-    setting = corosync_settings(incident).get(name)
+    setting = corosync_settings(data).get(name)
     return whole_number(setting.value) if setting else None
 
 
-def corosync_source(incident: Incident, *names: str) -> Source | None:
+def corosync_source(data: ClusterData, *names: str) -> Source | None:
     """Return the line of the first of these settings that corosync has."""
-    settings = corosync_settings(incident)
+    settings = corosync_settings(data)
     return next((settings[name].source for name in names if name in settings), None)
 
 
-def node_count(incident: Incident) -> int:
+def node_count(data: ClusterData) -> int:
     """Return the number of nodes that have a vote."""
-    numbers = {name.split(".")[2] for name in corosync_settings(incident) if name.startswith("nodelist.node.")}
-    return len(numbers) or len(full_nodes(incident))
+    numbers = {name.split(".")[2] for name in corosync_settings(data) if name.startswith("nodelist.node.")}
+    return len(numbers) or len(full_nodes(data))
 
 
-def has_quorum_device(incident: Incident) -> bool:
+def has_quorum_device(data: ClusterData) -> bool:
     """Say whether any file shows a quorum device."""
-    has_votes = any(facts.device_votes is not None for facts in stack_facts(incident))
-    return has_votes or "quorum.device.model" in corosync_settings(incident)
+    has_votes = any(facts.device_votes is not None for facts in stack_facts(data))
+    return has_votes or "quorum.device.model" in corosync_settings(data)
 
 
-def token_ms(incident: Incident) -> int | None:
+def token_ms(data: ClusterData) -> int | None:
     """Return the token timeout in effect; None if it is not known.  Its default was 1 s before corosync 3.1."""
-    if running := corosync_number(incident, "runtime.config.totem.token"):
+    if running := corosync_number(data, "runtime.config.totem.token"):
         return running
-    version = package_version(incident, "corosync")
+    version = package_version(data, "corosync")
     default = None
-    if version and corosync_settings(incident):
+    if version and corosync_settings(data):
         default = 3000 if version >= (3, 1) else 1000
-    token = corosync_number(incident, "totem.token") or default
-    coefficient = corosync_number(incident, "totem.token_coefficient")
+    token = corosync_number(data, "totem.token") or default
+    coefficient = corosync_number(data, "totem.token_coefficient")
     further_nodes = 0
     if not version or version >= (2,):
-        further_nodes = max(0, len(corosync_node_list(incident)) - TWO_NODES)
+        further_nodes = max(0, len(corosync_node_list(data)) - TWO_NODES)
     if coefficient is None:
         coefficient = _TOKEN_COEFFICIENT_MS
     return token and token + further_nodes * coefficient

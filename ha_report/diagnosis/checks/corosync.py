@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping
 from typing import Any
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list, properties_of, property_source
 from ha_report.cluster.model.node_system import Setting
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
@@ -57,10 +57,10 @@ _FILE_ONLY_KEY = lazy_compile(r"totem\.(?:token|consensus)|quorum\.(?:two_node|a
 _MAX_SETTINGS = 3  # differing settings that are reported
 
 
-def _needs_corosync(incident: Incident) -> UnmetCondition:
-    if corosync_settings(incident):
+def _needs_corosync(data: ClusterData) -> UnmetCondition:
+    if corosync_settings(data):
         return None
-    return [] if is_heartbeat(incident) else [MissingInput("corosync.conf")]
+    return [] if is_heartbeat(data) else [MissingInput("corosync.conf")]
 
 
 def _comparable_settings(settings: Mapping[str, Setting]) -> dict[str, Setting]:
@@ -83,11 +83,11 @@ def _value(setting: Setting | None) -> str:
 
 
 @check("corosync-same-files", _needs_corosync)
-def _check_same_files(incident: Incident) -> Verdicts:
+def _check_same_files(data: ClusterData) -> Verdicts:
     files = {
-        node: _comparable_settings(settings) for node, settings in corosync_files(incident, "settings").items() if node
+        node: _comparable_settings(settings) for node, settings in corosync_files(data, "settings").items() if node
     }
-    if len(files) >= min(TWO_NODES, node_count(incident)):
+    if len(files) >= min(TWO_NODES, node_count(data)):
         yield PASSED
     else:
         yield MissingInput("corosync.conf")
@@ -100,11 +100,9 @@ def _check_same_files(incident: Incident) -> Verdicts:
 
 
 @check("corosync-loaded", _needs_corosync)
-def _check_loaded(incident: Incident) -> Verdicts:
-    dumps = {
-        node: settings for node, settings in corosync_files(incident, "loaded").items() if "totem.version" in settings
-    }
-    files = corosync_files(incident, "settings")
+def _check_loaded(data: ClusterData) -> Verdicts:
+    dumps = {node: settings for node, settings in corosync_files(data, "loaded").items() if "totem.version" in settings}
+    files = corosync_files(data, "settings")
     if dumps.keys() & files.keys():
         yield PASSED
     else:
@@ -120,9 +118,9 @@ def _check_loaded(incident: Incident) -> Verdicts:
 
 
 @check("token", _needs_corosync)
-def _check_token(incident: Incident) -> Verdicts:
-    guide = _vendor_guide(incident, check_texts("corosync")["token"].values["guides"])
-    token = token_ms(incident)
+def _check_token(data: ClusterData) -> Verdicts:
+    guide = _vendor_guide(data, check_texts("corosync")["token"].values["guides"])
+    token = token_ms(data)
     if guide is None:
         return
     if token is None:
@@ -130,38 +128,38 @@ def _check_token(incident: Incident) -> Verdicts:
     elif token >= guide["token"]:
         yield PASSED
     else:
-        source = corosync_source(incident, "runtime.config.totem.token", "totem.token", "totem.version")
+        source = corosync_source(data, "runtime.config.totem.token", "totem.token", "totem.version")
         words = {name: guide[name] for name in ("vendor", "platform", "date")}
         yield Violation(
             "guide", [source], [cluster_daemons.COROSYNC_TIMES], token=token, advised=guide["token"], **words
         )
 
 
-def _vendor_guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str, Any] | None:
+def _vendor_guide(data: ClusterData, guides: list[dict[str, Any]]) -> dict[str, Any] | None:
     """Return the vendor guide for this platform.
 
     Clouds are recognized by their agents; a guide without agents is SUSE's.
     """
     for guide in guides:
-        if guide["agents"] and resources_with_agent(incident, *guide["agents"]):
+        if guide["agents"] and resources_with_agent(data, *guide["agents"]):
             return guide
-        if not guide["agents"] and is_suse(incident):
+        if not guide["agents"] and is_suse(data):
             return guide
     return None
 
 
 @check("consensus", _needs_corosync)
-def _check_consensus(incident: Incident) -> Verdicts:
-    consensus, token = corosync_number(incident, "totem.consensus"), token_ms(incident)
+def _check_consensus(data: ClusterData) -> Verdicts:
+    consensus, token = corosync_number(data, "totem.consensus"), token_ms(data)
     if consensus is not None and token is None:
         yield MissingInput("corosync.dump")
     elif consensus is None or token is None or consensus >= token * 6 // 5:
         yield PASSED
     else:
-        kind = "below-token" if consensus < token and node_count(incident) > TWO_NODES else "short"
+        kind = "below-token" if consensus < token and node_count(data) > TWO_NODES else "short"
         yield Violation(
             kind,
-            [corosync_source(incident, name) for name in ("totem.consensus", "totem.token")],
+            [corosync_source(data, name) for name in ("totem.consensus", "totem.token")],
             [cluster_daemons.COROSYNC_TIMES],
             consensus=consensus,
             token=token,
@@ -169,49 +167,49 @@ def _check_consensus(incident: Incident) -> Verdicts:
 
 
 @check("links")
-def _check_links(incident: Incident) -> Verdicts:
-    statuses = list(link_statuses(incident))
+def _check_links(data: ClusterData) -> Verdicts:
+    statuses = list(link_statuses(data))
     if statuses:
         yield PASSED
     else:
-        yield MissingInput("cl_status.txt" if is_heartbeat(incident) else "corosync_status.txt")
+        yield MissingInput("cl_status.txt" if is_heartbeat(data) else "corosync_status.txt")
     down = defaultdict(list)
     for status in statuses:
-        if status.peer is None or is_node_up(incident, status.peer):  # all links to a node are down while that node is
+        if status.peer is None or is_node_up(data, status.peer):  # all links to a node are down while that node is
             for link in status.down:
                 down[status.node, link.name].append(link.source)
     for (node, name), sources in down.items():
-        yield Violation("down", sources, [show_links(incident).on(node)], node=node, link=name)
+        yield Violation("down", sources, [show_links(data).on(node)], node=node, link=name)
 
 
-def _has_votequorum(incident: Incident) -> bool:
-    provider = corosync_settings(incident).get("quorum.provider")
+def _has_votequorum(data: ClusterData) -> bool:
+    provider = corosync_settings(data).get("quorum.provider")
     return provider is not None and provider.value == "corosync_votequorum"
 
 
 @check("two-node", _needs_corosync)
-def _check_two_node(incident: Incident) -> Verdicts:
-    count, has_two_node = node_count(incident), corosync_number(incident, "quorum.two_node")
-    sources = [corosync_source(incident, "quorum.two_node", "quorum.provider")]
+def _check_two_node(data: ClusterData) -> Verdicts:
+    count, has_two_node = node_count(data), corosync_number(data, "quorum.two_node")
+    sources = [corosync_source(data, "quorum.two_node", "quorum.provider")]
     steps = [cluster_daemons.COROSYNC_QUORUM]
-    if not _has_votequorum(incident) or not count:
+    if not _has_votequorum(data) or not count:
         return
-    if has_two_node and has_quorum_device(incident):
+    if has_two_node and has_quorum_device(data):
         yield Violation("with-device", sources, steps, verify=[QUORUM])
     elif has_two_node and count > TWO_NODES:
         yield Violation("more-nodes", sources, steps, verify=[QUORUM], nodes=count)
-    elif has_two_node and corosync_number(incident, "quorum.auto_tie_breaker"):
-        sources.append(corosync_source(incident, "quorum.auto_tie_breaker"))
+    elif has_two_node and corosync_number(data, "quorum.auto_tie_breaker"):
+        sources.append(corosync_source(data, "quorum.auto_tie_breaker"))
         yield Violation("with-tie-breaker", sources, steps, verify=[QUORUM])
-    elif count == TWO_NODES and not has_two_node and not has_quorum_device(incident):
-        if properties_of(incident).get("no-quorum-policy") == "ignore":
+    elif count == TWO_NODES and not has_two_node and not has_quorum_device(data):
+        if properties_of(data).get("no-quorum-policy") == "ignore":
             return
-        has_default_votes = corosync_number(incident, "quorum.expected_votes") in (None, TWO_NODES)
+        has_default_votes = corosync_number(data, "quorum.expected_votes") in (None, TWO_NODES)
         yield Violation(
             "unset",
             sources,
             steps,
-            at_most=failing_if(has_default_votes and is_configuration_complete(incident)),
+            at_most=failing_if(has_default_votes and is_configuration_complete(data)),
             verify=[QUORUM],
         )
     elif count == TWO_NODES:
@@ -219,25 +217,25 @@ def _check_two_node(incident: Incident) -> Verdicts:
 
 
 @check("even-nodes", _needs_corosync)
-def _check_even_nodes(incident: Incident) -> Verdicts:
-    count = node_count(incident)
-    if count <= TWO_NODES or not _has_votequorum(incident):
+def _check_even_nodes(data: ClusterData) -> Verdicts:
+    count = node_count(data)
+    if count <= TWO_NODES or not _has_votequorum(data):
         return
-    votes = sum(member.votes if member.votes is not None else 1 for member in corosync_node_list(incident)) or count
-    if votes % 2 or has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker"):
+    votes = sum(member.votes if member.votes is not None else 1 for member in corosync_node_list(data)) or count
+    if votes % 2 or has_quorum_device(data) or corosync_number(data, "quorum.auto_tie_breaker"):
         yield PASSED
     else:
-        yield Violation("even", [corosync_source(incident, "quorum.provider")], verify=[QUORUM], votes=votes)
+        yield Violation("even", [corosync_source(data, "quorum.provider")], verify=[QUORUM], votes=votes)
 
 
 @check("quorum-policy", needs_configuration)
-def _check_quorum_policy(incident: Incident) -> Verdicts:
-    has_more_than_two = len(full_nodes(incident)) > TWO_NODES
-    if properties_of(incident).get("no-quorum-policy") != "ignore":
-        yield PASSED if is_configuration_complete(incident) else NO_CIB
-    elif has_more_than_two or fencing_is_off(incident):
-        steps = tuple(require_quorum(incident)) or turn_on_fencing(incident)
-        sources = [property_source(incident, "no-quorum-policy")]
+def _check_quorum_policy(data: ClusterData) -> Verdicts:
+    has_more_than_two = len(full_nodes(data)) > TWO_NODES
+    if properties_of(data).get("no-quorum-policy") != "ignore":
+        yield PASSED if is_configuration_complete(data) else NO_CIB
+    elif has_more_than_two or fencing_is_off(data):
+        steps = tuple(require_quorum(data)) or turn_on_fencing(data)
+        sources = [property_source(data, "no-quorum-policy")]
         kind = "more-nodes" if has_more_than_two else "two-nodes"
         yield Violation(kind, sources, steps, verify=[QUORUM])
     else:

@@ -3,7 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, is_for_promoted_role
 from ha_report.cluster.config.lookups import primitives_in, properties_of, property_source, states_of
 from ha_report.cluster.model.configuration import Constraint
@@ -41,19 +41,19 @@ from ha_report.wording.phrases import listed
 
 
 @check("leftover-constraints", needs_configuration)
-def _check_leftover_constraints(incident: Incident) -> Verdicts:
-    yield PASSED if is_configuration_complete(incident) else NO_CIB
-    for constraint in configuration_of(incident).constraints:
+def _check_leftover_constraints(data: ClusterData) -> Verdicts:
+    yield PASSED if is_configuration_complete(data) else NO_CIB
+    for constraint in configuration_of(data).constraints:
         if constraint.id and constraint.id.startswith(MOVE_CONSTRAINT_PREFIXES) and constraint.resources:
-            yield from _leftover_verdicts(incident, constraint, constraint.resources[0])
+            yield from _leftover_verdicts(data, constraint, constraint.resources[0])
 
 
-def _leftover_verdicts(incident: Incident, constraint: Constraint, name: str) -> Verdicts:
-    cib = latest_cib(incident)
+def _leftover_verdicts(data: ClusterData, constraint: Constraint, name: str) -> Verdicts:
+    cib = latest_cib(data)
     resource = cib.cluster.resource(name) if cib else None
     if resource and not any(row.scores for row in resource.locations if row.id.startswith(MOVE_CONSTRAINT_PREFIXES)):
         return  # its lifetime has ended
-    nodes = len(allowed_nodes(incident, resource)) if resource else None
+    nodes = len(allowed_nodes(data, resource)) if resource else None
     is_permanent = "date" not in constraint.text.split()  # one with a lifetime ends by itself
     if constraint.id and constraint.id.startswith("cli-prefer-"):
         kind, is_proven = "preference", False
@@ -62,32 +62,32 @@ def _leftover_verdicts(incident: Incident, constraint: Constraint, name: str) ->
     else:
         is_proven = False
         if resource is not None and nodes is not None and nodes < TWO_NODES:
-            is_proven = len(allowed_nodes(incident, resource, MOVE_CONSTRAINT_PREFIXES)) >= TWO_NODES
+            is_proven = len(allowed_nodes(data, resource, MOVE_CONSTRAINT_PREFIXES)) >= TWO_NODES
         kind = "last-node" if is_proven else "ban"
     yield Violation(
         kind,
         [constraint.source],
-        [clear_bans(incident, name)],
+        [clear_bans(data, name)],
         at_most=failing_if(is_proven and is_permanent),
         resource=name,
         constraint=constraint.id,
-        target=constraint.node or _node_in(incident, constraint),
+        target=constraint.node or _node_in(data, constraint),
     )
 
 
-def _node_in(incident: Incident, constraint: Constraint) -> str | None:
+def _node_in(data: ClusterData, constraint: Constraint) -> str | None:
     """Return the node that the rule of a constraint names."""
-    return next((node for node in full_nodes(incident) if node in constraint.text.split()), None)
+    return next((node for node in full_nodes(data) if node in constraint.text.split()), None)
 
 
 @check("fail-counts")
-def _check_fail_counts(incident: Incident) -> Verdicts:
-    cib = latest_cib(incident)
+def _check_fail_counts(data: ClusterData) -> Verdicts:
+    cib = latest_cib(data)
     if cib is None or not cib.has_state:
         yield NO_CIB
         return
     failed = [node for node in cib.cluster.nodes if any(name.startswith("fail-count") for name in node.attributes)]
-    for service in services(incident):
+    for service in services(data):
         name, instance = service.configured.id, service.instances[0]
         banned = [
             node for node in failed if node.name in service.spares and reaches_threshold(cib.cluster, instance, node)
@@ -99,7 +99,7 @@ def _check_fail_counts(incident: Incident) -> Verdicts:
         yield Violation(
             "barred",
             [cib.source(fail_count(cib.cluster, instance, node).line) for node in banned],
-            [CLEAN_UP, *(cleanup(incident, name, node) for node in names)],
+            [CLEAN_UP, *(cleanup(data, name, node) for node in names)],
             at_most=failing_if(service.has_no_spare_but(names) and not instance.failure_timeout_ms),
             resource=name,
             nodes=listed(names),
@@ -107,25 +107,25 @@ def _check_fail_counts(incident: Incident) -> Verdicts:
 
 
 @check("maintenance", needs_configuration)
-def _check_maintenance(incident: Incident) -> Verdicts:
-    configuration = configuration_of(incident)
-    if is_true(properties_of(incident).get("maintenance-mode")):
-        steps = set_property(incident, "maintenance-mode", "false")
-        yield Violation("cluster", [property_source(incident, "maintenance-mode")], steps)
+def _check_maintenance(data: ClusterData) -> Verdicts:
+    configuration = configuration_of(data)
+    if is_true(properties_of(data).get("maintenance-mode")):
+        steps = set_property(data, "maintenance-mode", "false")
+        yield Violation("cluster", [property_source(data, "maintenance-mode")], steps)
         return
-    yield PASSED if is_configuration_complete(incident) else NO_CIB
+    yield PASSED if is_configuration_complete(data) else NO_CIB
     for node, attributes in configuration.nodes.items():
         if is_true(attributes.get("maintenance")):
-            steps = node_command(incident, "unmaintenance", node)
-            yield Violation("node", _node_lines(incident, node, "maintenance"), steps, node=node)
+            steps = node_command(data, "unmaintenance", node)
+            yield Violation("node", _node_lines(data, node, "maintenance"), steps, node=node)
     for resource in configuration.resources:
         is_in_maintenance = is_true(resource.meta.get("maintenance"))
         if is_in_maintenance or boolean(resource.meta.get("is-managed")) is False:
-            states = (state for name in primitives_in(incident, resource.id) for state in states_of(incident, name))
+            states = (state for name in primitives_in(data, resource.id) for state in states_of(data, name))
             if is_in_maintenance:
-                setting, steps = "maintenance=true", set_meta(incident, resource.id, "maintenance", "false")
+                setting, steps = "maintenance=true", set_meta(data, resource.id, "maintenance", "false")
             else:
-                setting, steps = "is-managed=false", manage(incident, resource.id)
+                setting, steps = "is-managed=false", manage(data, resource.id)
             yield Violation(
                 "resource",
                 [resource.source],
@@ -136,34 +136,34 @@ def _check_maintenance(incident: Incident) -> Verdicts:
             )
 
 
-def _node_lines(incident: Incident, name: str, attribute: str) -> list[Source | None]:
+def _node_lines(data: ClusterData, name: str, attribute: str) -> list[Source | None]:
     """Return the line of the CIB with an attribute or the state of a node, else that of a status."""
-    cib = latest_cib(incident)
+    cib = latest_cib(data)
     if cib and (node := cib.cluster.node(name)):
         return [cib.source(line_of(node.attributes.get(attribute)) or node.state_line or node.line)]
-    return [Source(line.file, line.line) for line in status_line_of(incident, name)]
+    return [Source(line.file, line.line) for line in status_line_of(data, name)]
 
 
 @check("spare-node")
-def _check_spare_node(incident: Incident) -> Verdicts:
-    states = {node.name: node.lowercase_state for node in incident.nodes if node.name in full_nodes(incident)}
-    is_listed = any(node.state for snapshot in incident.snapshots for node in snapshot.nodes)  # logs may omit nodes
+def _check_spare_node(data: ClusterData) -> Verdicts:
+    states = {node.name: node.lowercase_state for node in data.nodes if node.name in full_nodes(data)}
+    is_listed = any(node.state for snapshot in data.snapshots for node in snapshot.nodes)  # logs may omit nodes
     if not is_listed or not states or not all(states.values()):
         yield MissingInput("crm_mon.txt")
         return
     absent = [name for name, state in states.items() if "standby" in state or "offline" in state]
-    remote = [node for node in incident.nodes if "remote" in node.roles and node.state == "online"]
+    remote = [node for node in data.nodes if "remote" in node.roles and node.state == "online"]
     if len(states) > 1:
         yield PASSED
     for name in absent:
         is_offline = "offline" in states[name]
         steps: Iterable[str]
         if is_offline:
-            kind, sources = "offline", _node_lines(incident, name, "")
-            steps = [start_cluster(incident).on(name)]
+            kind, sources = "offline", _node_lines(data, name, "")
+            steps = [start_cluster(data).on(name)]
         else:
-            kind, sources = "standby", _node_lines(incident, name, "standby")
-            steps = node_command(incident, "unstandby", name)
+            kind, sources = "standby", _node_lines(data, name, "standby")
+            steps = node_command(data, "unstandby", name)
         yield Violation(
             kind,
             sources,
@@ -174,16 +174,16 @@ def _check_spare_node(incident: Incident) -> Verdicts:
 
 
 @check("capacity")
-def _check_capacity(incident: Incident) -> Verdicts:
-    cib = latest_cib(incident)
+def _check_capacity(data: ClusterData) -> Verdicts:
+    cib = latest_cib(data)
     if cib is None or (placement_strategy(cib.cluster) != "default" and not cib.has_state):
         yield NO_CIB
     elif placement_strategy(cib.cluster) != "default":
         moving: dict[str, list[Resource]] = defaultdict(list)
-        for service in filter(_needs_failover_capacity, services(incident)):
+        for service in filter(_needs_failover_capacity, services(data)):
             moving[service.runs_on[0]].append(service.instances[0])
         for node, resources in moving.items():
-            yield _capacity_shortage(incident, cib, node, resources) or PASSED
+            yield _capacity_shortage(data, cib, node, resources) or PASSED
 
 
 def _needs_failover_capacity(service: CheckedService) -> bool:
@@ -193,7 +193,7 @@ def _needs_failover_capacity(service: CheckedService) -> bool:
     return stays and bool(service.spares) and instance.outermost.kind != ResourceKind.CLONE
 
 
-def _capacity_shortage(incident: Incident, cib: LatestCib, lost: str, resources: list[Resource]) -> Violation | None:
+def _capacity_shortage(data: ClusterData, cib: LatestCib, lost: str, resources: list[Resource]) -> Violation | None:
     """Return a violation if the other nodes together lack the capacity for the resources of the node `lost`."""
     others = [node for node in cib.cluster.nodes if node.is_available and node.name != lost]
     needs: Counter[str] = Counter()
@@ -206,5 +206,5 @@ def _capacity_shortage(incident: Incident, cib: LatestCib, lost: str, resources:
         if need > free:
             lines = [resource.element.line for resource in resources if kind in resource.utilization]
             sources = map(cib.source, [*lines, *(node.line for node in others)])
-            return Violation("short", sources, [show_utilization(incident)], node=lost, kind=kind, need=need, free=free)
+            return Violation("short", sources, [show_utilization(data)], node=lost, kind=kind, need=need, free=free)
     return None

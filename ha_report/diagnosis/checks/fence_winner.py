@@ -2,7 +2,7 @@
 
 import re
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
     is_promotable,
     properties_of,
@@ -39,63 +39,63 @@ _SHORTEST_PRIORITY_DELAY_S = 15  # that is advised
 
 
 @check("fence-race", needs_configuration, needs_fencing)
-def _check_fence_race(incident: Incident) -> Verdicts:
-    primary = _replicated_service(incident)
-    if primary is None or PASSED not in fencing.check_fence_delay(incident):  # there is no race, or nothing decides it
+def _check_fence_race(data: ClusterData) -> Verdicts:
+    primary = _replicated_service(data)
+    if primary is None or PASSED not in fencing.check_fence_delay(data):  # there is no race, or nothing decides it
         return
-    nodes = full_nodes(incident)
-    if len(nodes) != TWO_NODES or not is_configuration_complete(incident):
+    nodes = full_nodes(data)
+    if len(nodes) != TWO_NODES or not is_configuration_complete(data):
         yield NO_CIB
         return
-    delays = {node: _delay_range_ms(incident, node) for node in nodes}
-    serving = list(resource_location(incident, primary.id).running)
-    if is_promotable(incident, primary.id):
-        serving = promoted_nodes(incident, primary.id)
+    delays = {node: _delay_range_ms(data, node) for node in nodes}
+    serving = list(resource_location(data, primary.id).running)
+    if is_promotable(data, primary.id):
+        serving = promoted_nodes(data, primary.id)
     if len(serving) > 1 or not set(serving) <= set(nodes):
         return
     # How much earlier the primary can be fenced than its peer.
     lead_ms = max(delays[peer][1] - delays[node][0] for node in serving or nodes for peer in nodes if peer != node)
-    priority_ms = milliseconds(properties_of(incident).get(PRIORITY_DELAY))
-    is_weighted = has_priorities(incident)
+    priority_ms = milliseconds(properties_of(data).get(PRIORITY_DELAY))
+    is_weighted = has_priorities(data)
     are_delays_equal = len(set(delays.values())) == 1
     if (lead_ms <= 0 and not are_delays_equal) or (is_weighted and priority_ms >= lead_ms):
         yield PASSED
-    elif priority_ms or not are_delays_equal or not _guide_leaves_it_to_chance(incident):
-        yield _violation(incident, primary, lead_ms, priority_ms)
+    elif priority_ms or not are_delays_equal or not _guide_leaves_it_to_chance(data):
+        yield _violation(data, primary, lead_ms, priority_ms)
 
 
-def _violation(incident: Incident, primary: ConfiguredResource, lead_ms: int, priority_ms: int) -> Violation:
+def _violation(data: ClusterData, primary: ConfiguredResource, lead_ms: int, priority_ms: int) -> Violation:
     steps: list[str] = []
     if priority_ms <= lead_ms:
-        steps += set_property(incident, PRIORITY_DELAY, f"{max(2 * lead_ms // 1000, _SHORTEST_PRIORITY_DELAY_S)}s")
-    if not score_of(meta_of(incident, primary, "priority")[0]):
-        steps += set_meta(incident, primary.id, "priority", "100")
+        steps += set_property(data, PRIORITY_DELAY, f"{max(2 * lead_ms // 1000, _SHORTEST_PRIORITY_DELAY_S)}s")
+    if not score_of(meta_of(data, primary, "priority")[0]):
+        steps += set_meta(data, primary.id, "priority", "100")
     if not priority_ms:
         kind = "unprotected"
-    elif has_priorities(incident):
+    elif has_priorities(data):
         kind = "short"
     else:
         kind = "no-priority"
-    sources = [property_source(incident, PRIORITY_DELAY), *(device.source for device in devices(incident))]
+    sources = [property_source(data, PRIORITY_DELAY), *(device.source for device in devices(data))]
     return Violation(kind, sources, steps, resource=primary.id, seconds=format_seconds(lead_ms))
 
 
-def _guide_leaves_it_to_chance(incident: Incident) -> bool:
+def _guide_leaves_it_to_chance(data: ClusterData) -> bool:
     agents = check_texts("fence_winner")["fence-race"].values["random-delay-agents"]
-    return bool(resources_with_agent(incident, *agents))
+    return bool(resources_with_agent(data, *agents))
 
 
-def _replicated_service(incident: Incident) -> ConfiguredResource | None:
+def _replicated_service(data: ClusterData) -> ConfiguredResource | None:
     """Return a promotable resource, or an ASCS with ENSA2.  With ENSA1, the guides give the priority to the ERS."""
-    resources = [row for row in primitives(incident) if is_promotable(incident, row.id)]
-    resources += [row.resource for row in sap_instances(incident) if enqueue_version(incident, row) == ENSA2]
+    resources = [row for row in primitives(data) if is_promotable(data, row.id)]
+    resources += [row.resource for row in sap_instances(data) if enqueue_version(data, row) == ENSA2]
     return next(iter(resources), None)
 
 
-def _delay_range_ms(incident: Incident, node: str) -> tuple[int, int]:
+def _delay_range_ms(data: ClusterData, node: str) -> tuple[int, int]:
     """Return the shortest and the longest time that the devices wait before they fence a node."""
     ranges = [(0, 0)]
-    for device in devices_for(incident, node):
+    for device in devices_for(data, node):
         base = device.parameters.get("pcmk_delay_base", "")
         if ":" in base:
             base = dict(re.findall(r"([^\s;:]+):([^\s;]*)", base.lower())).get(node.lower(), "")

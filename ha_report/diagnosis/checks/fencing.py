@@ -1,6 +1,6 @@
 """Checks of fencing."""
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import (
     agent_type,
     fencing_option,
@@ -76,25 +76,25 @@ _ADDRESS_QUALIFIERS = ("ipport", "target", "switch", "systems_uri", "managed", "
 _READ_ONLY_ACTIONS = ("monitor", "status", "metadata", "list")
 
 
-def needs_fencing(incident: Incident) -> UnmetCondition:
+def needs_fencing(data: ClusterData) -> UnmetCondition:
     """Require that fencing is enabled."""
-    return [] if fencing_is_off(incident) else None
+    return [] if fencing_is_off(data) else None
 
 
 @check("fencing-enabled")
-def _check_fencing_enabled(incident: Incident) -> Verdicts:
-    name, value = fencing_option(incident, "enabled")
-    if fencing_is_off(incident):
-        yield Violation("off", [property_source(incident, name)], turn_on_fencing(incident), setting=f"{name}={value}")
+def _check_fencing_enabled(data: ClusterData) -> Verdicts:
+    name, value = fencing_option(data, "enabled")
+    if fencing_is_off(data):
+        yield Violation("off", [property_source(data, name)], turn_on_fencing(data), setting=f"{name}={value}")
     else:
-        yield PASSED if is_configuration_complete(incident) else NO_CIB
+        yield PASSED if is_configuration_complete(data) else NO_CIB
 
 
-@per_incident
-def _targets(incident: Incident) -> dict[str, set[str] | None]:
+@per_cluster
+def _targets(data: ClusterData) -> dict[str, set[str] | None]:
     """Map each device to its target nodes in lower case, or to None if they are not listed statically."""
     targets: dict[str, set[str] | None] = {}
-    for device in devices(incident):
+    for device in devices(data):
         ipmi_hosts = device.parameters["hostname"] if _host_lists(device) == ["hostname"] else ""
         hosts = {host.lower() for host in listed_hosts(device.parameters) or ipmi_hosts.replace(",", " ").split()}
         is_static = device.parameters.get("pcmk_host_check", "static-list") == "static-list"
@@ -111,22 +111,22 @@ def _host_lists(device: ConfiguredResource) -> list[str]:
     return lists
 
 
-def devices_for(incident: Incident, node: str) -> list[ConfiguredResource]:
+def devices_for(data: ClusterData, node: str) -> list[ConfiguredResource]:
     """Return the enabled devices that may be able to fence a node."""
-    targets = _targets(incident)
+    targets = _targets(data)
     return [
         device
-        for device in devices(incident)
+        for device in devices(data)
         if node.lower() in (targets[device.id] or {node.lower()})
-        and not is_disabled(incident, device.id)
+        and not is_disabled(data, device.id)
         and agent_type(device.agent) not in NON_POWER_AGENTS
     ]
 
 
-def uses_watchdog_fencing(incident: Incident, node: str) -> bool:
+def uses_watchdog_fencing(data: ClusterData, node: str) -> bool:
     """Say whether the cluster relies on a node's watchdog: `node_does_watchdog_fencing()` of Pacemaker's fencer."""
-    lists = [_targets(incident)[device.id] for device in resources_with_agent(incident, WATCHDOG)]
-    return fences_by_watchdog(incident) and all(hosts is None or node.lower() in hosts for hosts in lists)
+    lists = [_targets(data)[device.id] for device in resources_with_agent(data, WATCHDOG)]
+    return fences_by_watchdog(data) and all(hosts is None or node.lower() in hosts for hosts in lists)
 
 
 def plug_of(device: ConfiguredResource, node: str) -> str:
@@ -153,11 +153,11 @@ def _outlet(device: ConfiguredResource, node: str) -> tuple[str, ...] | None:
     )
 
 
-@per_incident
-def wrong_targets(incident: Incident) -> list[tuple[Violation, set[str]]]:
+@per_cluster
+def wrong_targets(data: ClusterData) -> list[tuple[Violation, set[str]]]:
     """Return a violation and the affected nodes for each device that would fence the wrong machine, or none at all."""
-    nodes, targets = full_nodes(incident), _targets(incident)
-    pairs = [(device, node) for node in nodes for device in devices_for(incident, node) if targets[device.id]]
+    nodes, targets = full_nodes(data), _targets(data)
+    pairs = [(device, node) for node in nodes for device in devices_for(data, node) if targets[device.id]]
     outlets: dict[tuple[str, ...], dict[str, ConfiguredResource]] = {}
     for device, node in pairs:
         if outlet := _outlet(device, node):
@@ -167,172 +167,170 @@ def wrong_targets(incident: Incident) -> list[tuple[Violation, set[str]]]:
         names = list(dict.fromkeys(device.id for device in devices_by_node.values()))
         keys = (*_ADDRESSES, *_PLUGS, "pcmk_host_map")
         sources = [device.parameter_sources.get(key) for device in devices_by_node.values() for key in keys]
-        steps, (node, *others) = [show_resource(incident, name) for name in names], devices_by_node
+        steps, (node, *others) = [show_resource(data, name) for name in names], devices_by_node
         words: Words = {"devices": listed(names), "nodes": listed(devices_by_node), "address": address, "plug": plug}
         if others:
             kind = "same-plug" if plug else "same-board"
             violations.append((Violation(kind, sources, steps, **words), set(devices_by_node)))
         elif plug != node and plug in nodes:
             violations.append((Violation("other-node", sources, steps, **words), {node}))
-    action = f"pcmk_{fencing_option(incident, 'action')[1] or 'reboot'}_action".replace("poweroff", "off")
-    for device in devices(incident):
-        if device.parameters.get(action) in _READ_ONLY_ACTIONS and _nodes_fenced_by(incident, device):
-            sources, steps = [device.parameter_sources.get(action)], [show_resource(incident, device.id)]
+    action = f"pcmk_{fencing_option(data, 'action')[1] or 'reboot'}_action".replace("poweroff", "off")
+    for device in devices(data):
+        if device.parameters.get(action) in _READ_ONLY_ACTIONS and _nodes_fenced_by(data, device):
+            sources, steps = [device.parameter_sources.get(action)], [show_resource(data, device.id)]
             violation = Violation(
                 "no-action", sources, steps, resource=device.id, setting=f"{action}={device.parameters[action]}"
             )
-            violations.append((violation, _nodes_fenced_by(incident, device)))
+            violations.append((violation, _nodes_fenced_by(data, device)))
     return violations
 
 
-def _nodes_fenced_by(incident: Incident, device: ConfiguredResource) -> set[str]:
-    return {node for node in full_nodes(incident) if device in devices_for(incident, node)}
+def _nodes_fenced_by(data: ClusterData, device: ConfiguredResource) -> set[str]:
+    return {node for node in full_nodes(data) if device in devices_for(data, node)}
 
 
 @check("device-for-each-node", needs_configuration, needs_fencing)
-def _check_device_for_each_node(incident: Incident) -> Verdicts:
-    if fences_by_watchdog(incident) and not resources_with_agent(incident, WATCHDOG):
+def _check_device_for_each_node(data: ClusterData) -> Verdicts:
+    if fences_by_watchdog(data) and not resources_with_agent(data, WATCHDOG):
         yield PASSED
-    elif not is_configuration_complete(incident) or not full_nodes(incident):
+    elif not is_configuration_complete(data) or not full_nodes(data):
         yield NO_CIB
-    elif not devices(incident):
-        name, _ = fencing_option(incident, "enabled")
+    elif not devices(data):
+        name, _ = fencing_option(data, "enabled")
         # A configuration that was never loaded does not show whether sbd runs.
-        level = failing_if(not milliseconds(fencing_option(incident, "watchdog-timeout")[1]))
-        yield Violation(
-            "none", [property_source(incident, name, "dc-version")], add_fence_devices(incident), at_most=level
-        )
+        level = failing_if(not milliseconds(fencing_option(data, "watchdog-timeout")[1]))
+        yield Violation("none", [property_source(data, name, "dc-version")], add_fence_devices(data), at_most=level)
     else:
-        remote = [resource.id for resource in primitives(incident) if resource.agent == REMOTE_AGENT]
-        for node in (*full_nodes(incident), *remote):
-            if devices_for(incident, node):
+        remote = [resource.id for resource in primitives(data) if resource.agent == REMOTE_AGENT]
+        for node in (*full_nodes(data), *remote):
+            if devices_for(data, node):
                 yield PASSED
             else:
-                yield _no_device_violation(incident, node, is_remote=node in remote)
+                yield _no_device_violation(data, node, is_remote=node in remote)
 
 
-def _no_device_violation(incident: Incident, node: str, *, is_remote: bool) -> Violation:
+def _no_device_violation(data: ClusterData, node: str, *, is_remote: bool) -> Violation:
     sources = [
         next((device.parameter_sources.get(name) for name in _host_lists(device)), device.source)
-        for device in devices(incident)
+        for device in devices(data)
     ]
-    steps = [show_resource(incident, device.id) for device in devices(incident)[:3]]
+    steps = [show_resource(data, device.id) for device in devices(data)[:3]]
     return Violation("uncovered", sources, steps, at_most=failing_if(not is_remote), node=node)
 
 
 @check("device-state", needs_configuration, needs_fencing)
-def _check_device_state(incident: Incident) -> Verdicts:
-    failed = {*failed_devices(incident), *(base_name(row.resource) for row in incident.fail_counts if row.value != "0")}
-    for device in devices(incident):
-        if is_disabled(incident, device.id):
-            yield Violation("disabled", [device.source], [enable_fence_device(incident, device.id)], resource=device.id)
+def _check_device_state(data: ClusterData) -> Verdicts:
+    failed = {*failed_devices(data), *(base_name(row.resource) for row in data.fail_counts if row.value != "0")}
+    for device in devices(data):
+        if is_disabled(data, device.id):
+            yield Violation("disabled", [device.source], [enable_fence_device(data, device.id)], resource=device.id)
         elif device.id in failed:
-            last = [row for row in incident.failed_operations if base_name(row.resource) == device.id][-1:]
+            last = [row for row in data.failed_operations if base_name(row.resource) == device.id][-1:]
             sources = [*(source for row in last for source in row.sources[:1]), device.source]
-            yield Violation("failed", sources, try_fence_device(incident, device.id), resource=device.id)
-        elif any(state.role for state in states_of(incident, device.id)):
+            yield Violation("failed", sources, try_fence_device(data, device.id), resource=device.id)
+        elif any(state.role for state in states_of(data, device.id)):
             yield PASSED
         else:
             yield MissingInput("crm_mon.txt")
 
 
 @check("device-placement", needs_configuration, needs_fencing)
-def _check_device_placement(incident: Incident) -> Verdicts:
-    if fences_by_watchdog(incident) or not devices(incident):
+def _check_device_placement(data: ClusterData) -> Verdicts:
+    if fences_by_watchdog(data) or not devices(data):
         return
-    cib, instances = latest_cib(incident), instances_of(incident)
-    if cib is None or any(device.id not in instances for device in devices(incident)):
+    cib, instances = latest_cib(data), instances_of(data)
+    if cib is None or any(device.id not in instances for device in devices(data)):
         yield NO_CIB
         return
-    if len(full_nodes(incident)) <= 1:
+    if len(full_nodes(data)) <= 1:
         return
-    for node in full_nodes(incident):
-        capable = [instances[device.id][0] for device in devices_for(incident, node)]
-        if any(other != node for device in capable for other in allowed_nodes(incident, device)):
+    for node in full_nodes(data):
+        capable = [instances[device.id][0] for device in devices_for(data, node)]
+        if any(other != node for device in capable for other in allowed_nodes(data, device)):
             yield PASSED
         elif capable:
             lines = [location.line for device in capable for location in device.locations] or [capable[0].element.line]
             name = base_name(capable[0].id)
-            steps = [constraints_of(incident, name)]
+            steps = [constraints_of(data, name)]
             yield Violation("only-target", map(cib.source, lines), steps, resource=name, node=node)
 
 
 @check("device-targets", needs_configuration, needs_fencing)
-def _check_device_targets(incident: Incident) -> Verdicts:
-    if any(_targets(incident).values()):
-        yield PASSED if full_nodes(incident) else NO_CIB
-        yield from (violation for violation, _ in wrong_targets(incident))
+def _check_device_targets(data: ClusterData) -> Verdicts:
+    if any(_targets(data).values()):
+        yield PASSED if full_nodes(data) else NO_CIB
+        yield from (violation for violation, _ in wrong_targets(data))
 
 
 @check("fence-delay", needs_configuration, needs_fencing)
-def check_fence_delay(incident: Incident) -> Verdicts:
+def check_fence_delay(data: ClusterData) -> Verdicts:
     """Check that a delay decides the race between two nodes."""
-    switches = [device for device in devices(incident) if agent_type(device.agent) not in _AGENTS_NEEDING_NO_DELAY]
-    has_tie_breaker = has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker")
-    if not switches or has_tie_breaker or node_count(incident) not in (0, TWO_NODES):
+    switches = [device for device in devices(data) if agent_type(device.agent) not in _AGENTS_NEEDING_NO_DELAY]
+    has_tie_breaker = has_quorum_device(data) or corosync_number(data, "quorum.auto_tie_breaker")
+    if not switches or has_tie_breaker or node_count(data) not in (0, TWO_NODES):
         return
-    if has_priorities(incident) or any(_has_varying_delay(device) for device in switches):
+    if has_priorities(data) or any(_has_varying_delay(device) for device in switches):
         yield PASSED
-    elif len(full_nodes(incident)) != TWO_NODES or not is_configuration_complete(incident):
+    elif len(full_nodes(data)) != TWO_NODES or not is_configuration_complete(data):
         yield NO_CIB
-    elif len({_fixed_delay_ms(incident, node) for node in full_nodes(incident)}) > 1:
+    elif len({_fixed_delay_ms(data, node) for node in full_nodes(data)}) > 1:
         yield PASSED
     else:
         steps = [
-            step for switch in switches for step in set_parameter(incident, switch.id, "pcmk_delay_max", _RANDOM_DELAY)
+            step for switch in switches for step in set_parameter(data, switch.id, "pcmk_delay_max", _RANDOM_DELAY)
         ]
         yield Violation(
             "none", [device.source for device in switches], steps, devices=listed(switch.id for switch in switches)
         )
 
 
-def fencing_timeout_ms(incident: Incident, device: ConfiguredResource) -> int:
+def fencing_timeout_ms(data: ClusterData, device: ConfiguredResource) -> int:
     """Return how long the cluster waits for a device to fence a node."""
-    return milliseconds(timeout_setting(incident, device)[1]) or _DEFAULT_FENCING_MS
+    return milliseconds(timeout_setting(data, device)[1]) or _DEFAULT_FENCING_MS
 
 
-def timeout_parameter(incident: Incident) -> str:
+def timeout_parameter(data: ClusterData) -> str:
     """Return the parameter with which a device overrides the cluster's fencing timeout."""
-    if fencing_option(incident, "action")[1] not in (None, "reboot"):
+    if fencing_option(data, "action")[1] not in (None, "reboot"):
         return "pcmk_off_timeout"
     return "pcmk_reboot_timeout"
 
 
-def timeout_setting(incident: Incident, device: ConfiguredResource) -> tuple[str, str | None]:
+def timeout_setting(data: ClusterData, device: ConfiguredResource) -> tuple[str, str | None]:
     """Return the name and value of the setting that limits a fencing by a device."""
-    parameter = timeout_parameter(incident)
+    parameter = timeout_parameter(data)
     if parameter in device.parameters:
         return parameter, device.parameters[parameter]
-    return fencing_option(incident, "timeout")
+    return fencing_option(data, "timeout")
 
 
 @check("fence-timeout", needs_configuration, needs_fencing)
-def _check_fence_timeout(incident: Incident) -> Verdicts:
-    parameter = timeout_parameter(incident)
-    for device in devices(incident):
-        name, value = timeout_setting(incident, device)
+def _check_fence_timeout(data: ClusterData) -> Verdicts:
+    parameter = timeout_parameter(data)
+    for device in devices(data):
+        name, value = timeout_setting(data, device)
         waits = [wait for wait in ("delay", "power_wait") if wait in device.parameters]  # the agent sleeps for both
         minimum_ms = sum(milliseconds(device.parameters[wait]) for wait in waits) + _SHORTEST_FENCING_MS
-        if fencing_timeout_ms(incident, device) >= minimum_ms:
+        if fencing_timeout_ms(data, device) >= minimum_ms:
             yield PASSED
             continue
         advised = f"{(minimum_ms + _DEFAULT_FENCING_MS) // 1000}s"
         if name == parameter:
-            steps = set_parameter(incident, device.id, parameter, advised)
+            steps = set_parameter(data, device.id, parameter, advised)
         else:
-            steps = set_property(incident, name, advised)
+            steps = set_property(data, name, advised)
         sources = [
-            device.parameter_sources.get(parameter) or property_source(incident, name),
+            device.parameter_sources.get(parameter) or property_source(data, name),
             *map(device.parameter_sources.get, waits),
         ]
         yield Violation("short", sources, steps, resource=device.id, setting=f"{name}={value or '60s'}")
 
 
-def has_priorities(incident: Incident) -> bool:
+def has_priorities(data: ClusterData) -> bool:
     """Say whether priority-fencing-delay is set, and a resource has a priority."""
-    configuration = configuration_of(incident)
+    configuration = configuration_of(data)
     priorities = [configuration.rsc_defaults, *(resource.meta for resource in configuration.resources)]
-    has_priority_delay = milliseconds(properties_of(incident).get(PRIORITY_DELAY)) > 0
+    has_priority_delay = milliseconds(properties_of(data).get(PRIORITY_DELAY)) > 0
     return has_priority_delay and any(score_of(meta.get("priority")) for meta in priorities)
 
 
@@ -342,27 +340,27 @@ def _has_varying_delay(device: ConfiguredResource) -> bool:
     return ":" in base or milliseconds(device.parameters.get("pcmk_delay_max")) > milliseconds(base)
 
 
-def _fixed_delay_ms(incident: Incident, node: str) -> int:
-    parameters = (device.parameters for device in devices_for(incident, node))
+def _fixed_delay_ms(data: ClusterData, node: str) -> int:
+    parameters = (device.parameters for device in devices_for(data, node))
     return sum(milliseconds(values.get(name)) for values in parameters for name in ("pcmk_delay_base", "delay"))
 
 
 @check("startup-fencing", needs_configuration, needs_fencing)
-def _check_startup_fencing(incident: Incident) -> Verdicts:
-    if boolean(properties_of(incident).get("startup-fencing")) is False:
-        steps = set_property(incident, "startup-fencing", "true")
-        yield Violation("off", [property_source(incident, "startup-fencing")], steps)
+def _check_startup_fencing(data: ClusterData) -> Verdicts:
+    if boolean(properties_of(data).get("startup-fencing")) is False:
+        steps = set_property(data, "startup-fencing", "true")
+        yield Violation("off", [property_source(data, "startup-fencing")], steps)
     else:
-        yield PASSED if is_configuration_complete(incident) else NO_CIB
+        yield PASSED if is_configuration_complete(data) else NO_CIB
 
 
 @check("fencing-action", needs_configuration, needs_fencing)
-def _check_fencing_action(incident: Incident) -> Verdicts:
-    name, value = fencing_option(incident, "action")
-    if not fence_devices(incident):
+def _check_fencing_action(data: ClusterData) -> Verdicts:
+    name, value = fencing_option(data, "action")
+    if not fence_devices(data):
         return
     if value in ("off", "poweroff"):
-        steps = set_property(incident, name, "reboot")
-        yield Violation("off", [property_source(incident, name)], steps, setting=f"{name}={value}")
+        steps = set_property(data, name, "reboot")
+        yield Violation("off", [property_source(data, name)], steps, setting=f"{name}={value}")
     else:
         yield PASSED

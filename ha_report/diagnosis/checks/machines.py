@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_type, corosync_node_list, machine_facts
 from ha_report.cluster.model.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
 from ha_report.cluster.model.node_system import HostEntry, UnitFile
@@ -42,14 +42,14 @@ _CLUSTER_FOLDERS = ("/", "/var/lib/pacemaker", "/var/log", "/run", "/dev/shm", "
 
 
 @check("hosts-file")
-def _check_hosts_file(incident: Incident) -> Verdicts:
-    nodes = full_nodes(incident)
-    files = {node: hosts for node in nodes if (hosts := system_of(incident, node).hosts)}
+def _check_hosts_file(data: ClusterData) -> Verdicts:
+    nodes = full_nodes(data)
+    files = {node: hosts for node in nodes if (hosts := system_of(data, node).hosts)}
     if nodes and len(files) == len(nodes):
         yield PASSED
     else:
         yield MissingInput("hosts")
-    links = [address for member in corosync_node_list(incident) for address in member.addresses]
+    links = [address for member in corosync_node_list(data) for address in member.addresses]
     names = [link for link in links if ip_of(link) is None]
     for name in dict.fromkeys([*nodes, *names]):
         entries = {node: _entries(hosts, name) for node, hosts in files.items()}
@@ -82,19 +82,18 @@ def _conflicting_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Ve
 
 
 @check("free-space")
-def _check_free_space(incident: Incident) -> Verdicts:
+def _check_free_space(data: ClusterData) -> Verdicts:
     disks: dict[str | None, dict[tuple[str, bool], FileSystem]] = defaultdict(dict)
-    for node, facts in machine_facts(incident):
+    for node, facts in machine_facts(data):
         for disk in facts.file_systems:
             disks[node][disk.mount, disk.of_inodes] = disk
-    is_truncated = any(file.is_cut_off and file.path.endswith("disks.txt") for file in incident.inputs)
-    if disks and not is_truncated and disks.keys() >= set(full_nodes(incident)):
+    is_truncated = any(file.is_cut_off and file.path.endswith("disks.txt") for file in data.inputs)
+    if disks and not is_truncated and disks.keys() >= set(full_nodes(data)):
         yield PASSED
     else:
         yield MissingInput("disks.txt")
     managed = {
-        resource.parameters.get("directory", "").rstrip("/")
-        for resource in resources_with_agent(incident, "Filesystem")
+        resource.parameters.get("directory", "").rstrip("/") for resource in resources_with_agent(data, "Filesystem")
     }
     for node, node_disks in disks.items():
         used = managed | {_mount_of(folder, {mount for mount, _ in node_disks}) for folder in _CLUSTER_FOLDERS}
@@ -112,26 +111,26 @@ def _mount_of(folder: str, mounts: set[str]) -> str | None:
 
 
 @check("started-at-boot", needs_configuration)
-def _check_started_at_boot(incident: Incident) -> Verdicts:
+def _check_started_at_boot(data: ClusterData) -> Verdicts:
     usual_units = check_texts("machines")["started-at-boot"].values
-    for resource in primitives(incident):
+    for resource in primitives(data):
         agent = agent_type(resource.agent)
         if resource.has_agent_of("systemd", "service", "lsb"):
-            yield from _enabled_unit_verdicts(incident, resource, [])
+            yield from _enabled_unit_verdicts(data, resource, [])
         elif agent and resource.has_agent_of("ocf") and (names := usual_units.get(agent)):
-            yield from _enabled_unit_verdicts(incident, resource, names)
+            yield from _enabled_unit_verdicts(data, resource, names)
 
 
-def _enabled_unit_verdicts(incident: Incident, resource: ConfiguredResource, usual_units: list[str]) -> Verdicts:
-    nodes = full_nodes(incident)
-    if nodes and all(system_of(incident, node).unit_files for node in nodes):
+def _enabled_unit_verdicts(data: ClusterData, resource: ConfiguredResource, usual_units: list[str]) -> Verdicts:
+    nodes = full_nodes(data)
+    if nodes and all(system_of(data, node).unit_files for node in nodes):
         yield PASSED
     else:
         yield MissingInput("unit_files.txt")
     enabled: dict[str, dict[str, UnitFile]] = defaultdict(dict)
     for node in nodes:
-        units = [system_facts_by_name(incident, node, "unit_files").get(f"{name}.service") for name in usual_units]
-        for unit in filter(None, [*units, unit_of(incident, node, resource.agent)]):
+        units = [system_facts_by_name(data, node, "unit_files").get(f"{name}.service") for name in usual_units]
+        for unit in filter(None, [*units, unit_of(data, node, resource.agent)]):
             if unit.state == "enabled":
                 enabled[unit.name][node] = unit
     for name, by_node in enabled.items():
@@ -140,7 +139,7 @@ def _enabled_unit_verdicts(incident: Incident, resource: ConfiguredResource, usu
             kind,
             [row.source for row in by_node.values()],
             [system.NOT_AT_BOOT.fill(unit=name).on(node) for node in by_node],
-            at_most=CheckLevel.ADVICE if clone_of(incident, resource.id) else CheckLevel.AT_RISK,
+            at_most=CheckLevel.ADVICE if clone_of(data, resource.id) else CheckLevel.AT_RISK,
             resource=resource.id,
             unit=name,
             nodes=listed(by_node),
@@ -148,18 +147,18 @@ def _enabled_unit_verdicts(incident: Incident, resource: ConfiguredResource, usu
 
 
 @check("mounted-at-boot", needs_configuration)
-def _check_mounted_at_boot(incident: Incident) -> Verdicts:
-    nodes = full_nodes(incident)
-    for resource in resources_with_agent(incident, "Filesystem"):
-        if clone_of(incident, resource.id) is None:
+def _check_mounted_at_boot(data: ClusterData) -> Verdicts:
+    nodes = full_nodes(data)
+    for resource in resources_with_agent(data, "Filesystem"):
+        if clone_of(data, resource.id) is None:
             if nodes:
-                yield from (_fstab_verdict(incident, node, resource) for node in nodes)
+                yield from (_fstab_verdict(data, node, resource) for node in nodes)
             else:
                 yield MissingInput("fstab")
 
 
-def _fstab_verdict(incident: Incident, node: str, resource: ConfiguredResource) -> Verdict:
-    fstab = system_of(incident, node).fstab
+def _fstab_verdict(data: ClusterData, node: str, resource: ConfiguredResource) -> Verdict:
+    fstab = system_of(data, node).fstab
     directory, device = resource.parameters.get("directory", "").rstrip("/"), resource.parameters.get("device", "")
     for mount in fstab:
         is_same = mount.directory.rstrip("/") == directory != "" or (
@@ -174,8 +173,8 @@ def _fstab_verdict(incident: Incident, node: str, resource: ConfiguredResource) 
 
 
 @check("same-versions")
-def _check_same_versions(incident: Incident) -> Verdicts:
-    compared = list(_versions(incident))
+def _check_same_versions(data: ClusterData) -> Verdicts:
+    compared = list(_versions(data))
     yield PASSED if compared else MissingInput("versions.txt")
     different = {
         package: by_node
@@ -190,10 +189,10 @@ def _check_same_versions(incident: Incident) -> Verdicts:
         yield Violation("differ", [installed.source for installed in by_node.values()], package=package, values=values)
 
 
-def _versions(incident: Incident) -> Iterator[tuple[str, dict[str, Version]]]:
+def _versions(data: ClusterData) -> Iterator[tuple[str, dict[str, Version]]]:
     """Yield each package's versions by node. Only files of the same name are compared, since version formats differ."""
     versions: dict[tuple[str, str], dict[str, Version]] = defaultdict(dict)
-    for file in incident.facts:
+    for file in data.facts:
         if file.node and isinstance(file.facts, VersionFacts):
             for package, version in file.facts.packages.items():
                 versions[package, PurePosixPath(file.file).name][file.node] = version

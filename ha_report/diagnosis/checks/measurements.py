@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from importlib.util import find_spec
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import stack_facts
 from ha_report.cluster.event_lookups import between, distinct_events, events_of
 from ha_report.cluster.model.core import Event, Source, base_name
@@ -54,28 +54,28 @@ def has_pandas() -> bool:
     return find_spec("pandas") is not None
 
 
-@per_incident
-def durations_of(incident: Incident) -> pd.DataFrame:
+@per_cluster
+def durations_of(data: ClusterData) -> pd.DataFrame:
     """Return a row for each operation of a configured resource whose duration a log or the CIB has.
 
     The columns: time, node, resource, operation, seconds, limit_s (its timeout now), file, line, share (of the limit).
     """
-    configured = {resource.id: resource for resource in (*primitives(incident), *devices(incident))}
+    configured = {resource.id: resource for resource in (*primitives(data), *devices(data))}
     runs: dict[tuple[object, ...], _Run] = {}
-    for run in (*_logged_runs(incident), *_runs_in_cib(incident)):
+    for run in (*_logged_runs(data), *_runs_in_cib(data)):
         if run.resource in configured and run.operation in _OPERATIONS:
             runs.setdefault((run.node, run.resource, run.operation, run.call, run.duration_ms // 1000), run)
     rows = (
-        (*run[:4], run.duration_ms / 1000, timeout_ms(incident, configured[run.resource], run.operation, run.interval_ms) / 1000, *run.source)
+        (*run[:4], run.duration_ms / 1000, timeout_ms(data, configured[run.resource], run.operation, run.interval_ms) / 1000, *run.source)
         for run in runs.values()
     )  # fmt: skip
     return _table(rows, "resource", "operation")
 
 
-def _logged_runs(incident: Incident) -> Iterator[_Run]:
+def _logged_runs(data: ClusterData) -> Iterator[_Run]:
     """Yield the runs in the logs.  Pacemaker 1.0 logs no duration, but the beginning and the end."""
     start_times: dict[tuple[object, ...], int | None] = {}
-    for event in events_of(incident, "operation-started", "operation-ended"):
+    for event in events_of(data, "operation-started", "operation-ended"):
         key = event.node, event.resource, event.operation, event.call
         if event.kind == "operation-started":
             start_times[key] = event.time_us
@@ -106,9 +106,9 @@ def _duration_ms(event: Event, begin_us: int | None) -> float | None:
     return None
 
 
-def _runs_in_cib(incident: Incident) -> Iterator[_Run]:
+def _runs_in_cib(data: ClusterData) -> Iterator[_Run]:
     """Yield the last runs in the history of the CIB."""
-    cib = latest_cib(incident)
+    cib = latest_cib(data)
     if not cib:
         return
     for (node, name), history in cib.cluster.histories.items():
@@ -131,50 +131,50 @@ def _runs_in_cib(incident: Incident) -> Iterator[_Run]:
                 )
 
 
-@per_incident
-def pauses_of(incident: Incident) -> pd.DataFrame:
+@per_cluster
+def pauses_of(data: ClusterData) -> pd.DataFrame:
     """Return a row for each pause in which a node stalled or waited for the others, if the limit is known.
 
     The columns: time, node, seconds, limit_s (the token timeout, or Heartbeat's deadtime), file, line, share (of the limit).
     """
     rows = (
         (event.time_us, event.writer, pause_ms(event) / 1000, limit_ms / 1000, event.file, event.line)
-        for event in _pauses(incident)
-        if (limit_ms := _limit_ms(incident, event))
+        for event in _pauses(data)
+        if (limit_ms := _limit_ms(data, event))
     )
     return _table(rows)
 
 
-def _pauses(incident: Incident) -> list[Event]:
-    events = events_of(incident, "process-paused", "token-lost", "late-heartbeat")
+def _pauses(data: ClusterData) -> list[Event]:
+    events = events_of(data, "process-paused", "token-lost", "late-heartbeat")
     measured = [event for event in events if pause_ms(event) > 0 and not _NO_PAUSE.search(event.text)]
-    return distinct_events(event for event in measured if not _ends_in_loss(incident, event))
+    return distinct_events(event for event in measured if not _ends_in_loss(data, event))
 
 
-def _ends_in_loss(incident: Incident, event: Event) -> bool:
+def _ends_in_loss(data: ClusterData, event: Event) -> bool:
     """Say whether a node waited for the token because another one was gone."""
     if event.kind != "token-lost" or event.time_us is None:
         return False
     end_us = event.time_us + round(pause_ms(event) * 1000) + SECOND
-    after = between(events_of(incident, "token-lost"), event.time_us, end_us)
+    after = between(events_of(data, "token-lost"), event.time_us, end_us)
     return any("processor failed" in other.text for other in after)
 
 
-def _limit_ms(incident: Incident, event: Event) -> float | None:
+def _limit_ms(data: ClusterData, event: Event) -> float | None:
     if event.kind == "late-heartbeat":
-        return _deadtime_ms(incident)
+        return _deadtime_ms(data)
     threshold = _THRESHOLD.search(event.text)
-    if token := _token_ms(incident):
+    if token := _token_ms(data):
         return token
     return float(threshold[1]) / 0.8 if threshold else None
 
 
-_token_ms = per_incident(token_ms)
+_token_ms = per_cluster(token_ms)
 
 
-@per_incident
-def _deadtime_ms(incident: Incident) -> float | None:
-    return next((facts.deadtime_s * 1000 for facts in reversed(stack_facts(incident)) if facts.deadtime_s), None)
+@per_cluster
+def _deadtime_ms(data: ClusterData) -> float | None:
+    return next((facts.deadtime_s * 1000 for facts in reversed(stack_facts(data)) if facts.deadtime_s), None)
 
 
 def _table(rows: Iterable[tuple[object, ...]], *names: str) -> pd.DataFrame:
@@ -198,17 +198,17 @@ def _near_their_limit(table: pd.DataFrame, *names: str) -> Iterator[tuple[pd.Ser
         yield rows.iloc[0], sources, len(rows)
 
 
-def _needs_pandas(_incident: Incident) -> UnmetCondition:
+def _needs_pandas(_data: ClusterData) -> UnmetCondition:
     return None if has_pandas() else [MissingInput("pandas")]
 
 
 @check("durations", _needs_pandas)
-def _check_durations(incident: Incident) -> Verdicts:
-    table = durations_of(incident)
+def _check_durations(data: ClusterData) -> Verdicts:
+    table = durations_of(data)
     if len(table):
         yield PASSED
     else:
-        yield MissingInput("pacemaker.log" if primitives(incident) else "cib.xml")
+        yield MissingInput("pacemaker.log" if primitives(data) else "cib.xml")
     for worst, sources, _ in _near_their_limit(table, "resource", "operation"):
         name, operation = worst["resource"], worst["operation"]
         advised_s = round(2 * max(worst["seconds"], worst["limit_s"]))
@@ -217,7 +217,7 @@ def _check_durations(incident: Incident) -> Verdicts:
         yield Violation(
             kind,
             sources,
-            set_timeout(incident, name, operation, interval_s, advised_s),
+            set_timeout(data, name, operation, interval_s, advised_s),
             resource=name,
             operation=operation,
             seconds=format_seconds(worst["seconds"] * 1000),
@@ -226,13 +226,13 @@ def _check_durations(incident: Incident) -> Verdicts:
 
 
 @check("pauses", _needs_pandas)
-def _check_pauses_near_token(incident: Incident) -> Verdicts:
-    table = pauses_of(incident)
-    logs = (entry.path.rpartition("/")[2] for entry in incident.inputs if entry.is_log)
+def _check_pauses_near_token(data: ClusterData) -> Verdicts:
+    table = pauses_of(data)
+    logs = (entry.path.rpartition("/")[2] for entry in data.inputs if entry.is_log)
     has_log = any(name.startswith(_COROSYNC_LOGS) for name in logs) or any(
-        event.program.startswith(("corosync", "heartbeat")) for event in incident.event_rows if event.program
+        event.program.startswith(("corosync", "heartbeat")) for event in data.event_rows if event.program
     )
-    if len(table) < len(_pauses(incident)):
+    if len(table) < len(_pauses(data)):
         yield MissingInput("corosync.conf")
     elif has_log:
         yield PASSED

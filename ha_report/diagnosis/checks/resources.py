@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraint_edges, is_linked
 from ha_report.cluster.config.lookups import (
     CLONES,
@@ -64,58 +64,58 @@ def _monitors_of(resource: ConfiguredResource) -> list[ConfiguredOperation]:
     return [row for row in monitors if boolean(row.more.get("enabled")) is not False]
 
 
-def _complete_primitives(incident: Incident) -> list[ConfiguredResource]:
+def _complete_primitives(data: ClusterData) -> list[ConfiguredResource]:
     """Return the primitives, without the last one if the file is truncated."""
-    if is_configuration_truncated(incident):
-        return primitives(incident)[:-1]
-    return primitives(incident)
+    if is_configuration_truncated(data):
+        return primitives(data)[:-1]
+    return primitives(data)
 
 
 @check("monitors", needs_configuration)
-def _check_monitors(incident: Incident) -> Verdicts:
+def _check_monitors(data: ClusterData) -> Verdicts:
     needing_monitor = [
-        resource for resource in _complete_primitives(incident) if agent_type(resource.agent) not in _NEVER_MONITORED
+        resource for resource in _complete_primitives(data) if agent_type(resource.agent) not in _NEVER_MONITORED
     ]
     if needing_monitor:
         yield PASSED
     unmonitored = [resource for resource in needing_monitor if not _monitors_of(resource)]
     for ping in (resource for resource in unmonitored if agent_type(resource.agent) == "ping"):
-        yield Violation("ping", [ping.source], add_monitor(incident, ping.id), resource=ping.id)
+        yield Violation("ping", [ping.source], add_monitor(data, ping.id), resource=ping.id)
     if unmonitored := [resource for resource in unmonitored if agent_type(resource.agent) != "ping"]:
         names, sources = (
             listed(resource.id for resource in unmonitored),
             [resource.source for resource in unmonitored[:3]],
         )
-        steps = [step for resource in unmonitored for step in add_monitor(incident, resource.id)]
+        steps = [step for resource in unmonitored for step in add_monitor(data, resource.id)]
         yield Violation("none", sources, steps, resource=unmonitored[0].id, resources=names, count=len(unmonitored))
 
 
 @check("monitor-intervals", needs_configuration)
-def _check_monitor_intervals(incident: Incident) -> Verdicts:
-    for resource in primitives(incident):
+def _check_monitor_intervals(data: ClusterData) -> Verdicts:
+    for resource in primitives(data):
         monitors = _monitors_of(resource)
         first = {row.interval_ms: row for row in reversed(monitors)}
         duplicate = next((row for row in monitors if first[row.interval_ms] is not row), None)
         if duplicate and (interval_ms := duplicate.interval_ms):
             sources = [first[interval_ms].source, duplicate.source]
-            steps = move_monitor(incident, resource.id, duplicate)
+            steps = move_monitor(data, resource.id, duplicate)
             yield Violation("same", sources, steps, resource=resource.id, seconds=format_seconds(interval_ms))
         elif monitors:
             yield PASSED
 
 
 @check("monitors-of-roles", needs_configuration)
-def _check_monitors_of_roles(incident: Incident) -> Verdicts:
-    for resource in _complete_primitives(incident):
+def _check_monitors_of_roles(data: ClusterData) -> Verdicts:
+    for resource in _complete_primitives(data):
         promoted = {row.role in PROMOTED for row in _monitors_of(resource)}
-        if promoted and is_promotable(incident, resource.id):
+        if promoted and is_promotable(data, resource.id):
             if True not in promoted:
                 kind = "promoted"
             elif False not in promoted:
                 kind = "unpromoted"
             else:
                 kind = None
-            sources, steps = [row.source for row in _monitors_of(resource)], [show_resource(incident, resource.id)]
+            sources, steps = [row.source for row in _monitors_of(resource)], [show_resource(data, resource.id)]
             if kind:
                 yield Violation(kind, sources, steps, resource=resource.id)
             else:
@@ -123,12 +123,12 @@ def _check_monitors_of_roles(incident: Incident) -> Verdicts:
 
 
 @check("short-timeouts", needs_configuration)
-def _check_short_timeouts(incident: Incident) -> Verdicts:
-    operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
+def _check_short_timeouts(data: ClusterData) -> Verdicts:
+    operations = [(resource, operation) for resource in primitives(data) for operation in resource.operations]
     short = [
         (resource, operation, operation.timeout_ms)
         for resource, operation in operations
-        if operation.timeout_ms and is_short_timeout(incident, resource, operation)
+        if operation.timeout_ms and is_short_timeout(data, resource, operation)
     ]
     if short:
         descriptions = listed(
@@ -147,29 +147,27 @@ def _check_short_timeouts(incident: Incident) -> Verdicts:
         yield PASSED
 
 
-def _ocf_primitives(incident: Incident) -> list[ConfiguredResource]:
+def _ocf_primitives(data: ClusterData) -> list[ConfiguredResource]:
     """Return the primitives that have an OCF agent, and therefore meta-data."""
-    resources = (resource for resource in _complete_primitives(incident) if resource.agent != REMOTE_AGENT)
+    resources = (resource for resource in _complete_primitives(data) if resource.agent != REMOTE_AGENT)
     return [resource for resource in resources if resource.has_agent_of("ocf")]
 
 
 @check("advised-timeouts", needs_configuration)
-def _check_advised_timeouts(incident: Incident) -> Verdicts:
-    for resource in _ocf_primitives(incident):
-        metadata = agent_metadata(incident, resource.agent)
+def _check_advised_timeouts(data: ClusterData) -> Verdicts:
+    for resource in _ocf_primitives(data):
+        metadata = agent_metadata(data, resource.agent)
         yield PASSED if metadata else MissingInput("agents.txt")
         used = ["start", "stop"]
         if _monitors_of(resource):
             used.append("monitor")
-        if is_promotable(incident, resource.id):
+        if is_promotable(data, resource.id):
             used += ["promote", "demote"]
         if not metadata:
             continue
         for name in used:
-            advised, timeout = advised_ms(incident, resource, name), timeout_ms(incident, resource, name)
-            is_short = any(
-                row.name == name and is_short_timeout(incident, resource, row) for row in resource.operations
-            )
+            advised, timeout = advised_ms(data, resource, name), timeout_ms(data, resource, name)
+            is_short = any(row.name == name and is_short_timeout(data, resource, row) for row in resource.operations)
             if advised and timeout < advised and not is_short:  # short timeouts have their own check
                 configured = [row.source for row in resource.operations if row.name == name] or [resource.source]
                 kind = "stop" if name == "stop" else "other"
@@ -177,7 +175,7 @@ def _check_advised_timeouts(incident: Incident) -> Verdicts:
                 yield Violation(
                     kind,
                     [*configured, metadata[0].source],
-                    set_timeout(incident, resource.id, name, interval_s, advised // 1000),
+                    set_timeout(data, resource.id, name, interval_s, advised // 1000),
                     resource=resource.id,
                     operation=name,
                     timeout=format_seconds(timeout),
@@ -186,14 +184,14 @@ def _check_advised_timeouts(incident: Incident) -> Verdicts:
 
 
 @check("parameters", needs_configuration)
-def _check_parameters(incident: Incident) -> Verdicts:
+def _check_parameters(data: ClusterData) -> Verdicts:
     from difflib import get_close_matches  # noqa: PLC0415 - a report makes other checks of this module, but not this one
 
-    for resource in _ocf_primitives(incident):
-        metadata = agent_metadata(incident, resource.agent)
+    for resource in _ocf_primitives(data):
+        metadata = agent_metadata(data, resource.agent)
         yield PASSED if metadata else MissingInput("agents.txt")
         supported = {row.name: row for agent in metadata if agent.parameters for row in agent.parameters}
-        configured, steps = {**resource.by_rule, **resource.parameters}, [show_resource(incident, resource.id)]
+        configured, steps = {**resource.by_rule, **resource.parameters}, [show_resource(data, resource.id)]
         for name in (
             name for name in configured if supported and name not in supported and name not in _READ_BY_LIBRARY
         ):
@@ -202,123 +200,121 @@ def _check_parameters(incident: Incident) -> Verdicts:
             words: Words = {"parameter": name, "agent": resource.agent, "similar": similar}
             kind = "misspelt" if similar else "unknown"
             yield Violation(kind, sources, steps, resource=resource.id, **words)
-        merged = resource_of(incident, resource.id) or resource  # pcs shows only one of several sets of parameters
+        merged = resource_of(data, resource.id) or resource  # pcs shows only one of several sets of parameters
         unset = supported.keys() - {*configured, *merged.parameters, *merged.by_rule}
         for name in (name for name, row in supported.items() if row.required and not row.default and name in unset):
             words = {"parameter": name, "agent": resource.agent}
             yield Violation("required", [resource.source, metadata[0].source], steps, resource=resource.id, **words)
 
 
-def _uses_only_agents(incident: Incident, name: str, agents: tuple[str, ...]) -> bool:
-    return all(agent_type(agent_of(incident, inner)) in agents for inner in primitives_in(incident, name))
+def _uses_only_agents(data: ClusterData, name: str, agents: tuple[str, ...]) -> bool:
+    return all(agent_type(agent_of(data, inner)) in agents for inner in primitives_in(data, name))
 
 
-def _is_location_irrelevant(incident: Incident, name: str) -> bool:
+def _is_location_irrelevant(data: ClusterData, name: str) -> bool:
     """Say whether a resource's location is irrelevant: it is a plain clone, a fence device or a remote connection."""
-    resource = resource_of(incident, name)
+    resource = resource_of(data, name)
     if resource is None or resource.agent == REMOTE_AGENT or resource.has_agent_of("stonith"):
         return True
-    return (resource.kind in CLONES or clone_of(incident, name) is not None) and not is_promotable(incident, name)
+    return (resource.kind in CLONES or clone_of(data, name) is not None) and not is_promotable(data, name)
 
 
-def _mandatory_pairs(incident: Incident, kind: str) -> Iterator[tuple[str, str, Constraint]]:
+def _mandatory_pairs(data: ClusterData, kind: str) -> Iterator[tuple[str, str, Constraint]]:
     """Yield (required resource, dependent resource, constraint) for each mandatory constraint between two resources."""
-    for edge in constraint_edges(incident):
+    for edge in constraint_edges(data):
         if edge.kind == kind and edge.is_mandatory and edge.constraint and not edge.constraint.resources[2:]:
             yield edge.needed, edge.dependent, edge.constraint
 
 
 @check("order-and-colocation", needs_configuration)
-def _check_order_and_colocation(incident: Incident) -> Verdicts:
-    if not is_configuration_complete(incident):
+def _check_order_and_colocation(data: ClusterData) -> Verdicts:
+    if not is_configuration_complete(data):
         yield NO_CIB
         return
-    for first, then, order in _mandatory_pairs(incident, "order"):
-        is_local = _uses_only_agents(incident, first, (*_STORAGE_AGENTS, *_ADDRESS_AGENTS))
-        is_service = is_promotable(incident, first) and not is_local  # which its clients reach over the network
-        if is_service or _is_location_irrelevant(incident, first) or _is_location_irrelevant(incident, then):
+    for first, then, order in _mandatory_pairs(data, "order"):
+        is_local = _uses_only_agents(data, first, (*_STORAGE_AGENTS, *_ADDRESS_AGENTS))
+        is_service = is_promotable(data, first) and not is_local  # which its clients reach over the network
+        if is_service or _is_location_irrelevant(data, first) or _is_location_irrelevant(data, then):
             continue
         level = CheckLevel.AT_RISK if is_local else CheckLevel.ADVICE
-        steps = add_colocation(incident, then, first)
+        steps = add_colocation(data, then, first)
         violation = Violation("no-colocation", [order.source], steps, at_most=level, resource=then, first=first)
-        is_placed = any(is_linked(incident, kind, then, first) for kind in ("colocation", "anti-colocation"))
-        if is_placed or _share_their_only_node(incident, first, then):
+        is_placed = any(is_linked(data, kind, then, first) for kind in ("colocation", "anti-colocation"))
+        if is_placed or _share_their_only_node(data, first, then):
             yield PASSED
         else:
             yield violation
-    for storage, user, colocation in _mandatory_pairs(incident, "colocation"):
-        if _uses_only_agents(incident, storage, _STORAGE_AGENTS) and not _uses_only_agents(
-            incident, user, _ADDRESS_AGENTS
-        ):
+    for storage, user, colocation in _mandatory_pairs(data, "colocation"):
+        if _uses_only_agents(data, storage, _STORAGE_AGENTS) and not _uses_only_agents(data, user, _ADDRESS_AGENTS):
             violation = Violation(
-                "no-order", [colocation.source], add_order(incident, storage, user), resource=user, first=storage
+                "no-order", [colocation.source], add_order(data, storage, user), resource=user, first=storage
             )
-            is_ordered = is_linked(incident, "order", user, storage) or is_linked(incident, "order", storage, user)
+            is_ordered = is_linked(data, "order", user, storage) or is_linked(data, "order", storage, user)
             yield PASSED if is_ordered else violation
 
 
-def _share_their_only_node(incident: Incident, *names: str) -> bool:
+def _share_their_only_node(data: ClusterData, *names: str) -> bool:
     """Say whether location constraints restrict the resources to the same single node."""
-    instances = [instances_of(incident).get(inner) for name in names for inner in primitives_in(incident, name)]
+    instances = [instances_of(data).get(inner) for name in names for inner in primitives_in(data, name)]
     nodes = {
         node
         for resource_instances in instances
         if resource_instances
-        for node in allowed_nodes(incident, resource_instances[0])
+        for node in allowed_nodes(data, resource_instances[0])
     }
     return all(instances) and len(nodes) == 1
 
 
 @check("stickiness", needs_configuration)
-def _check_stickiness(incident: Incident) -> Verdicts:
-    for constraint in configuration_of(incident).constraints:
+def _check_stickiness(data: ClusterData) -> Verdicts:
+    for constraint in configuration_of(data).constraints:
         name, score = next(iter(constraint.resources), ""), score_of(constraint.score)
         is_preference = constraint.kind == "location" and constraint.node and score > 0
         is_from_move = constraint.id and constraint.id.startswith(MOVE_CONSTRAINT_PREFIXES)
-        if not is_preference or is_from_move or _is_location_irrelevant(incident, name):
+        if not is_preference or is_from_move or _is_location_irrelevant(data, name):
             continue
-        if is_promotable(incident, name):
+        if is_promotable(data, name):
             continue  # the agent's scores decide
-        stickiness, margin = stickiness_of(incident, name), score - _next_best_score(incident, name, constraint.node)
+        stickiness, margin = stickiness_of(data, name), score - _next_best_score(data, name, constraint.node)
         if stickiness >= margin:
             yield PASSED
         else:
             advised = "INFINITY" if score >= INFINITY else str(margin + 1)
-            steps = set_meta(incident, name, "resource-stickiness", advised)
+            steps = set_meta(data, name, "resource-stickiness", advised)
             words: Words = {"target": constraint.node, "score": constraint.score, "stickiness": stickiness}
             yield Violation("returns", [constraint.source], steps, resource=name, **words)
-    yield from _hana_stickiness(incident)
+    yield from _hana_stickiness(data)
 
 
-def stickiness_of(incident: Incident, name: str) -> int:
+def stickiness_of(data: ClusterData, name: str) -> int:
     """Return the stickiness of a resource; that of a group is the sum of its members'."""
-    default = properties_of(incident).get("default-resource-stickiness")
-    members = filter(None, (resource_of(incident, inner) for inner in primitives_in(incident, name)))
-    return total_score(score_of(meta_of(incident, member, "resource-stickiness")[0] or default) for member in members)
+    default = properties_of(data).get("default-resource-stickiness")
+    members = filter(None, (resource_of(data, inner) for inner in primitives_in(data, name)))
+    return total_score(score_of(meta_of(data, member, "resource-stickiness")[0] or default) for member in members)
 
 
-def _next_best_score(incident: Incident, name: str, node: str | None) -> int:
+def _next_best_score(data: ClusterData, name: str, node: str | None) -> int:
     """Return the highest preference of a resource for another node."""
-    return max((score for other, score in _preferences(incident).get(name, ()) if other != node), default=0)
+    return max((score for other, score in _preferences(data).get(name, ()) if other != node), default=0)
 
 
-@per_incident
-def _preferences(incident: Incident) -> dict[str, list[tuple[str, int]]]:
+@per_cluster
+def _preferences(data: ClusterData) -> dict[str, list[tuple[str, int]]]:
     preferences: dict[str, list[tuple[str, int]]] = {}
-    for row in configuration_of(incident).constraints:
+    for row in configuration_of(data).constraints:
         if row.kind == "location" and row.node and row.resources and score_of(row.score) > 0:
             preferences.setdefault(row.resources[0], []).append((row.node, score_of(row.score)))
     return preferences
 
 
-def _hana_stickiness(incident: Incident) -> Verdicts:
+def _hana_stickiness(data: ClusterData) -> Verdicts:
     guide = check_texts("resources")["stickiness"].values["guide"]
-    if not is_configuration_complete(incident):
+    if not is_configuration_complete(data):
         return
-    for resource in resources_with_agent(incident, *guide["agents"]):
-        value, source = meta_of(incident, resource, "resource-stickiness")
+    for resource in resources_with_agent(data, *guide["agents"]):
+        value, source = meta_of(data, resource, "resource-stickiness")
         words = {name: guide[name] for name in ("vendor", "platform", "date", "advised")}
-        steps = set_meta(incident, resource.id, "resource-stickiness", str(guide["advised"]))
+        steps = set_meta(data, resource.id, "resource-stickiness", str(guide["advised"]))
         violation = Violation(
             "guide", [source or resource.source], steps, resource=resource.id, value=value or "0", **words
         )
@@ -326,32 +322,32 @@ def _hana_stickiness(incident: Incident) -> Verdicts:
 
 
 @check("failures-expire", needs_configuration)
-def _check_failures_expire(incident: Incident) -> Verdicts:
-    limited = [resource for resource in primitives(incident) if _can_reach_threshold(incident, resource)]
-    never_expiring = [row for row in limited if not milliseconds(meta_of(incident, row, "failure-timeout")[0])]
+def _check_failures_expire(data: ClusterData) -> Verdicts:
+    limited = [resource for resource in primitives(data) if _can_reach_threshold(data, resource)]
+    never_expiring = [row for row in limited if not milliseconds(meta_of(data, row, "failure-timeout")[0])]
     if not never_expiring:
         if limited:
             yield PASSED
         return
-    levels = (level for resource in never_expiring for level in (resource, *parents_of(incident, resource.id)))
+    levels = (level for resource in never_expiring for level in (resource, *parents_of(data, resource.id)))
     with_threshold = list({level.id: level for level in levels if "migration-threshold" in level.meta}.values())
-    value, source = meta_of(incident, (with_threshold or never_expiring)[0], "migration-threshold")
+    value, source = meta_of(data, (with_threshold or never_expiring)[0], "migration-threshold")
     value = "/".join(dict.fromkeys(level.meta["migration-threshold"] for level in with_threshold)) or value
     first = with_threshold[0].id if with_threshold else None
     names = listed(resource.id for resource in with_threshold)
     owners: list[str | None] = [row.id for row in with_threshold]
-    steps = [step for name in owners or [None] for step in set_failure_timeout(incident, name)]
+    steps = [step for name in owners or [None] for step in set_failure_timeout(data, name)]
     kind = "own" if with_threshold else "default"
     yield Violation(kind, [source], steps, resource=first, value=value, resources=names)
 
 
-def _can_reach_threshold(incident: Incident, resource: ConfiguredResource) -> bool:
-    return 0 < score_of(meta_of(incident, resource, "migration-threshold")[0]) < _NEVER_REACHED
+def _can_reach_threshold(data: ClusterData, resource: ConfiguredResource) -> bool:
+    return 0 < score_of(meta_of(data, resource, "migration-threshold")[0]) < _NEVER_REACHED
 
 
 @check("on-fail-block", needs_configuration)
-def _check_on_fail_block(incident: Incident) -> Verdicts:
-    operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
+def _check_on_fail_block(data: ClusterData) -> Verdicts:
+    operations = [(resource, operation) for resource in primitives(data) for operation in resource.operations]
     if blocks := [(resource, operation) for resource, operation in operations if operation.on_fail == "block"]:
         named = (
             Phrase("{operation} of {resource}", operation=row.name, resource=resource.id)
@@ -365,11 +361,11 @@ def _check_on_fail_block(incident: Incident) -> Verdicts:
 
 
 @check("on-fail-ignore", needs_configuration)
-def _check_on_fail_ignore(incident: Incident) -> Verdicts:
-    for resource in primitives(incident):
+def _check_on_fail_ignore(data: ClusterData) -> Verdicts:
+    for resource in primitives(data):
         monitors = _monitors_of(resource)
         if monitors and all(monitor.on_fail == "ignore" for monitor in monitors):
-            steps = [show_resource(incident, resource.id)]
+            steps = [show_resource(data, resource.id)]
             yield Violation("ignore", [monitor.source for monitor in monitors], steps, resource=resource.id)
         elif monitors:
             yield PASSED

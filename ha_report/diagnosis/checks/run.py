@@ -4,7 +4,7 @@ import importlib
 from collections.abc import Iterator
 from functools import cache
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.checks.verdicts import Check, MissingInput, Violation
@@ -27,24 +27,24 @@ def checks_in(subject: str) -> dict[str, Check]:
     return {value.id: value for value in vars(module).values() if isinstance(value, Check)}
 
 
-@per_incident
-def checks_of(incident: Incident) -> tuple[CheckResult, ...]:
+@per_cluster
+def checks_of(data: ClusterData) -> tuple[CheckResult, ...]:
     """Return the results of all checks: violations (worst first), then skipped, passed and inapplicable checks."""
-    results = (result for subject in SUBJECTS for result in _results_in(incident, subject))
+    results = (result for subject in SUBJECTS for result in _results_in(data, subject))
     outcomes, levels = list(CheckOutcome), [*CheckLevel, None]
     return tuple(sorted(results, key=lambda result: (outcomes.index(result.outcome), levels.index(result.level))))
 
 
-def _results_in(incident: Incident, subject: str) -> Iterator[CheckResult]:
-    return (result for check in checks_in(subject) for result in results_of(incident, subject, check))
+def _results_in(data: ClusterData, subject: str) -> Iterator[CheckResult]:
+    return (result for check in checks_in(subject) for result in results_of(data, subject, check))
 
 
-def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckResult]:
+def results_of(data: ClusterData, subject: str, check: str) -> Iterator[CheckResult]:
     """Yield the results of one check."""
-    verdicts = list(checks_in(subject)[check](incident))
+    verdicts = list(checks_in(subject)[check](data))
     violations = [verdict for verdict in verdicts if isinstance(verdict, Violation)]
     missing_files = tuple(dict.fromkeys(verdict.file for verdict in verdicts if isinstance(verdict, MissingInput)))
-    yield from (violation_result(incident, subject, check, violation) for violation in violations)
+    yield from (violation_result(data, subject, check, violation) for violation in violations)
     if missing_files:
         yield _result(subject, check, CheckOutcome.NOT_MADE)._replace(lacks=missing_files)
     elif not violations:
@@ -52,12 +52,12 @@ def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckRe
         yield _result(subject, check, outcome)
 
 
-def violations_of(incident: Incident, subject: str, check: str) -> list[Violation]:
+def violations_of(data: ClusterData, subject: str, check: str) -> list[Violation]:
     """Return the violations that one check finds, without reading its texts."""
-    return [verdict for verdict in checks_in(subject)[check](incident) if isinstance(verdict, Violation)]
+    return [verdict for verdict in checks_in(subject)[check](data) if isinstance(verdict, Violation)]
 
 
-def violation_result(incident: Incident, subject: str, check: str, violation: Violation) -> CheckResult:
+def violation_result(data: ClusterData, subject: str, check: str, violation: Violation) -> CheckResult:
     """Build the result for a violation from the texts of its check."""
     text, words = check_texts(subject)[check].faults[violation.kind], violation.words
     count = words.get("count")
@@ -72,9 +72,9 @@ def violation_result(incident: Incident, subject: str, check: str, violation: Vi
         node=violation.node,
         sentence=sentence,
         why=Phrase(text.why, **words),
-        proof=quotes(incident, violation.sources)[:_MAX_LINES],
-        fix=for_this_cluster(incident, [*introduction, *violation.steps]),
-        verify=for_this_cluster(incident, violation.verify),
+        proof=quotes(data, violation.sources)[:_MAX_LINES],
+        fix=for_this_cluster(data, [*introduction, *violation.steps]),
+        verify=for_this_cluster(data, violation.verify),
     )
 
 

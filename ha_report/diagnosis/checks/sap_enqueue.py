@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import constraints_on, name_and_parent_names, outermost_resource
 from ha_report.cluster.model.configuration import ConfiguredResource, Constraint
 from ha_report.diagnosis.advice import constraints_of, set_meta, set_parameter, show_resource
@@ -39,9 +39,9 @@ _STOPS = lazy_compile(r":stop\b|\bthen stop ")
 _ONE_WAY = lazy_compile(r"(?i)symmetrical=(?:false|no|off|0)|non-symmetrical")
 
 
-def _pairs(incident: Incident) -> Iterator[tuple[SapInstance, SapInstance]]:
+def _pairs(data: ClusterData) -> Iterator[tuple[SapInstance, SapInstance]]:
     """Yield each ASCS with its ERS.  If a system has several, only a constraint tells which belong together."""
-    instances = [row for row in sap_instances(incident) if clone_of(incident, row.resource.id) is None]
+    instances = [row for row in sap_instances(data) if clone_of(data, row.resource.id) is None]
     for ascs in instances:
         if ascs.kind not in CENTRAL_SERVICES:
             continue
@@ -50,47 +50,45 @@ def _pairs(incident: Incident) -> Iterator[tuple[SapInstance, SapInstance]]:
             for row in instances
             if row.sid == ascs.sid and row.kind in (*CENTRAL_SERVICES, REPLICATOR) and row is not ascs
         ]
-        named = {name for row in constraints_on(incident, ascs.resource.id) for name in row.resources}
+        named = {name for row in constraints_on(data, ascs.resource.id) for name in row.resources}
         for ers in others:
-            if ers.kind == REPLICATOR and (
-                len(others) == 1 or named & name_and_parent_names(incident, ers.resource.id)
-            ):
+            if ers.kind == REPLICATOR and (len(others) == 1 or named & name_and_parent_names(data, ers.resource.id)):
                 yield ascs, ers
 
 
-def _rule_to_follow_ers(incident: Incident, ascs: SapInstance) -> Constraint | None:
-    locations = constraints_on(incident, ascs.resource.id, "location")
+def _rule_to_follow_ers(data: ClusterData, ascs: SapInstance) -> Constraint | None:
+    locations = constraints_on(data, ascs.resource.id, "location")
     return next((row for row in locations if f"runs_ers_{ascs.sid}" in row.text), None)
 
 
 @check("ers-apart", needs_configuration)
-def _check_ers_apart(incident: Incident) -> Verdicts:
-    for ascs, ers in _pairs(incident):
-        colocations = outer_colocations(incident)
+def _check_ers_apart(data: ClusterData) -> Verdicts:
+    for ascs, ers in _pairs(data):
+        colocations = outer_colocations(data)
         if colocations is None:
             yield NO_CIB
         else:
-            yield _separation(incident, ascs, ers, colocations)
+            yield _separation(data, ascs, ers, colocations)
 
 
-def _separation(incident: Incident, ascs: SapInstance, ers: SapInstance, colocations: list[OuterColocation]) -> Verdict:
-    server, replica = (outermost_resource(incident, row.resource.id) for row in (ascs, ers))
-    steps, nodes = [constraints_of(incident, replica)], nodes_of(incident, ascs)
+def _separation(data: ClusterData, ascs: SapInstance, ers: SapInstance, colocations: list[OuterColocation]) -> Verdict:
+    server, replica = (outermost_resource(data, row.resource.id) for row in (ascs, ers))
+    steps, nodes = [constraints_of(data, replica)], nodes_of(data, ascs)
     apart = next(
         (row for row in colocations if {row.dependent, row.primary} == {server, replica} and row.score < 0), None
     )
-    if set(nodes).isdisjoint(nodes_of(incident, ers)):
+    if set(nodes).isdisjoint(nodes_of(data, ers)):
         return PASSED
     if apart is None:
         return Violation("none", [ascs.resource.source, ers.resource.source], steps, resource=server, ers=replica)
-    must_meet = len(nodes) <= TWO_NODES or enqueue_version(incident, ascs) == ENSA1
+    must_meet = len(nodes) <= TWO_NODES or enqueue_version(data, ascs) == ENSA1
     if apart.score <= -INFINITY:
         if not must_meet:
             return PASSED
         kind = "never-together"
     elif apart.dependent == server:
         kind = "reversed"
-    elif stickiness_of(incident, replica) > -apart.score:
+    elif stickiness_of(data, replica) > -apart.score:
         kind = "weak"
     else:
         return PASSED
@@ -98,63 +96,63 @@ def _separation(incident: Incident, ascs: SapInstance, ers: SapInstance, colocat
 
 
 @check("ers-order", needs_configuration)
-def _check_ers_order(incident: Incident) -> Verdicts:
-    for ascs, ers in _pairs(incident):
+def _check_ers_order(data: ClusterData) -> Verdicts:
+    for ascs, ers in _pairs(data):
         server, replica = ascs.resource.id, ers.resource.id
-        names = name_and_parent_names(incident, replica)
+        names = name_and_parent_names(data, replica)
         orders = [
             row
-            for row in constraints_on(incident, server, "order")
+            for row in constraints_on(data, server, "order")
             if row.resources[-1] in names and _STOPS.search(row.text)
         ]
         if any(row.score in ("Optional", "0") and _ONE_WAY.search(row.text) for row in orders):
             yield PASSED
         elif orders:
             yield Violation("strict", [orders[0].source], resource=server, ers=replica)
-        elif is_configuration_complete(incident):
+        elif is_configuration_complete(data):
             yield Violation("none", [ascs.resource.source, ers.resource.source], resource=server, ers=replica)
         else:
             yield NO_CIB
 
 
 @check("enqueue-version", needs_configuration)
-def _check_enqueue_version(incident: Incident) -> Verdicts:
-    for ascs, _ in _pairs(incident):
-        version = enqueue_version(incident, ascs)
-        if not is_configuration_complete(incident):
+def _check_enqueue_version(data: ClusterData) -> Verdicts:
+    for ascs, _ in _pairs(data):
+        version = enqueue_version(data, ascs)
+        if not is_configuration_complete(data):
             yield NO_CIB
         elif version == ENSA1:
-            yield from _first_version(incident, ascs)
+            yield from _first_version(data, ascs)
         elif version == ENSA2:
-            yield from _second_version(incident, ascs)
+            yield from _second_version(data, ascs)
         else:
             yield NO_SETTINGS
 
 
-def _first_version(incident: Incident, ascs: SapInstance) -> Verdicts:
+def _first_version(data: ClusterData, ascs: SapInstance) -> Verdicts:
     resource = ascs.resource
     yield PASSED
-    if _rule_to_follow_ers(incident, ascs) is None:
+    if _rule_to_follow_ers(data, ascs) is None:
         yield Violation("no-rule", [resource.source], resource=resource.id, sid=ascs.sid)
-    threshold, source = meta_of(incident, resource, "migration-threshold")
+    threshold, source = meta_of(data, resource, "migration-threshold")
     if score_of(threshold) != 1:
-        steps = set_meta(incident, resource.id, "migration-threshold", "1")
+        steps = set_meta(data, resource.id, "migration-threshold", "1")
         yield Violation("restarts", [source or resource.source], steps, resource=resource.id)
     advised = check_texts("sap_enqueue")["enqueue-version"].values["failure-timeout"]
-    value, source = meta_of(incident, resource, "failure-timeout")
+    value, source = meta_of(data, resource, "failure-timeout")
     if milliseconds(value) > advised * 1000:  # the check "failures-expire" reports a missing one
-        steps = set_meta(incident, resource.id, "failure-timeout", str(advised))
+        steps = set_meta(data, resource.id, "failure-timeout", str(advised))
         yield Violation("expiry", [source], steps, resource=resource.id, value=value, advised=advised)
 
 
-def _second_version(incident: Incident, ascs: SapInstance) -> Verdicts:
+def _second_version(data: ClusterData, ascs: SapInstance) -> Verdicts:
     resource = ascs.resource
     yield PASSED
-    if rule := _rule_to_follow_ers(incident, ascs):
+    if rule := _rule_to_follow_ers(data, ascs):
         yield Violation(
             "leftover",
             [rule.source],
-            [constraints_of(incident, resource.id)],
+            [constraints_of(data, resource.id)],
             resource=resource.id,
             setting=f"runs_ers_{ascs.sid}",
         )
@@ -162,45 +160,45 @@ def _second_version(incident: Incident, ascs: SapInstance) -> Verdicts:
         yield Violation(
             "leftover",
             [resource.source],
-            [show_resource(incident, resource.id)],
+            [show_resource(data, resource.id)],
             resource=resource.id,
             setting="migration-threshold=1",
         )
 
 
 @check("sap-parameters", needs_configuration)
-def _check_parameters(incident: Incident) -> Verdicts:
-    for ascs, ers in _pairs(incident):
-        if not is_configuration_complete(incident):
+def _check_parameters(data: ClusterData) -> Verdicts:
+    for ascs, ers in _pairs(data):
+        if not is_configuration_complete(data):
             yield NO_CIB
             return
-        yield from _replicator_mark(incident, ascs, ers)
-        yield from _start_parameters(incident, ascs.resource)
-        yield from _start_parameters(incident, ers.resource)
+        yield from _replicator_mark(data, ascs, ers)
+        yield from _start_parameters(data, ascs.resource)
+        yield from _start_parameters(data, ers.resource)
         name, advised = ascs.resource.id, check_texts("sap_enqueue")["sap-parameters"].values["stickiness"]
-        value = stickiness_of(incident, outermost_resource(incident, name))
+        value = stickiness_of(data, outermost_resource(data, name))
         if value < advised:
-            steps = set_meta(incident, name, "resource-stickiness", str(advised))
+            steps = set_meta(data, name, "resource-stickiness", str(advised))
             yield Violation("stickiness", [ascs.resource.source], steps, resource=name, value=value, advised=advised)
 
 
-def _replicator_mark(incident: Incident, ascs: SapInstance, ers: SapInstance) -> Verdicts:
-    version = enqueue_version(incident, ascs)
-    is_needed = version == ENSA1 or (version is None and _rule_to_follow_ers(incident, ascs))
+def _replicator_mark(data: ClusterData, ascs: SapInstance, ers: SapInstance) -> Verdicts:
+    version = enqueue_version(data, ascs)
+    is_needed = version == ENSA1 or (version is None and _rule_to_follow_ers(data, ascs))
     level = CheckLevel.AT_RISK if is_needed else CheckLevel.ADVICE
     yield PASSED
     for resource, wanted in ((ers.resource, "true"), (ascs.resource, "false")):
         if is_switched_on(resource, "IS_ERS") != (wanted == "true"):
-            steps = set_parameter(incident, resource.id, "IS_ERS", wanted)
+            steps = set_parameter(data, resource.id, "IS_ERS", wanted)
             yield Violation("is-ers", [resource.source], steps, at_most=level, resource=resource.id, advised=wanted)
 
 
-def _start_parameters(incident: Incident, resource: ConfiguredResource) -> Verdicts:
+def _start_parameters(data: ClusterData, resource: ConfiguredResource) -> Verdicts:
     if is_switched_on(resource, "AUTOMATIC_RECOVER"):
-        steps = set_parameter(incident, resource.id, "AUTOMATIC_RECOVER", "false")
+        steps = set_parameter(data, resource.id, "AUTOMATIC_RECOVER", "false")
         yield Violation("recover", [resource.parameter_sources.get("AUTOMATIC_RECOVER")], steps, resource=resource.id)
-    for service in resources_with_agent(incident, "SAPStartSrv"):
+    for service in resources_with_agent(data, "SAPStartSrv"):
         is_simple_mount = service.parameters.get("InstanceName") == resource.parameters["InstanceName"]
         if is_simple_mount and not is_switched_on(resource, "MINIMAL_PROBE"):
-            steps = set_parameter(incident, resource.id, "MINIMAL_PROBE", "true")
+            steps = set_parameter(data, resource.id, "MINIMAL_PROBE", "true")
             yield Violation("probe", [resource.source, service.source], steps, resource=resource.id)

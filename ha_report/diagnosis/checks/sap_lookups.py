@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraints, outermost_resource
 from ha_report.cluster.config.service_names import HANA_AGENTS
 from ha_report.cluster.model.configuration import ConfiguredResource
@@ -53,53 +53,53 @@ class OuterColocation(NamedTuple):
     source: Source | None
 
 
-@per_incident
-def sap_instances(incident: Incident) -> list[SapInstance]:
+@per_cluster
+def sap_instances(data: ClusterData) -> list[SapInstance]:
     """Return the instances of the agent SAPInstance."""
     instances = []
-    for resource in resources_with_agent(incident, "SAPInstance"):
+    for resource in resources_with_agent(data, "SAPInstance"):
         name = _INSTANCE_NAME.match(resource.parameters.get("InstanceName", ""))
         if name:
             instances.append(SapInstance(resource, **name.groupdict()))
     return instances
 
 
-def hana_instances(incident: Incident) -> list[SapInstance]:
+def hana_instances(data: ClusterData) -> list[SapInstance]:
     """Return the replicated databases."""
     return [
         SapInstance(resource, resource.parameters["SID"], DATABASE, resource.parameters.get("InstanceNumber", ""))
-        for resource in resources_with_agent(incident, *HANA_AGENTS)
+        for resource in resources_with_agent(data, *HANA_AGENTS)
         if "SID" in resource.parameters
     ]
 
 
-def nodes_of(incident: Incident, instance: SapInstance) -> list[str]:
+def nodes_of(data: ClusterData, instance: SapInstance) -> list[str]:
     """Return the nodes that may run an instance, which a majority maker may not."""
-    if placed := instances_of(incident).get(instance.resource.id):
-        return allowed_nodes(incident, placed[0], MOVE_CONSTRAINT_PREFIXES)
-    return full_nodes(incident)
+    if placed := instances_of(data).get(instance.resource.id):
+        return allowed_nodes(data, placed[0], MOVE_CONSTRAINT_PREFIXES)
+    return full_nodes(data)
 
 
-def file_on(incident: Incident, node: str, name: str, folder: str) -> SapFile | None:
+def file_on(data: ClusterData, node: str, name: str, folder: str) -> SapFile | None:
     """Return a node's file of this name, at any depth below a folder of that name."""
-    files = reversed(system_of(incident, node).sap_files)
+    files = reversed(system_of(data, node).sap_files)
     return next((file for file in files if file.path.endswith(f"/{name}") and f"/{folder}/" in file.path), None)
 
 
-def profiles_of(incident: Incident, instance: SapInstance) -> list[tuple[str, SapFile]]:
+def profiles_of(data: ClusterData, instance: SapInstance) -> list[tuple[str, SapFile]]:
     """Return the profiles of an instance with a node that has each.  Equal copies count once."""
     profiles: dict[object, tuple[str, SapFile]] = {}
-    for node in nodes_of(incident, instance):
-        for file in system_of(incident, node).sap_files:
+    for node in nodes_of(data, instance):
+        for file in system_of(data, node).sap_files:
             content = (file.path, *((row.name, row.value) for row in file.settings))
             if _is_profile_of(instance, file.path.rpartition("/")[2]):
                 profiles.setdefault(content, (node, file))
     return list(profiles.values())
 
 
-def enqueue_version(incident: Incident, ascs: SapInstance) -> str | None:
+def enqueue_version(data: ClusterData, ascs: SapInstance) -> str | None:
     """Return the version of the enqueue server that the profile starts."""
-    programs = (row.value for _, profile in profiles_of(incident, ascs) for row in profile.settings)
+    programs = (row.value for _, profile in profiles_of(data, ascs) for row in profile.settings)
     return next(filter(None, map(_VERSION_BY_PROGRAM.get, programs)), None)
 
 
@@ -110,18 +110,18 @@ def _is_profile_of(instance: SapInstance, name: str) -> bool:
     return name.startswith(f"{instance.sid}_{instance.kind}{instance.number}")
 
 
-@per_incident
-def outer_colocations(incident: Incident) -> list[OuterColocation] | None:
+@per_cluster
+def outer_colocations(data: ClusterData) -> list[OuterColocation] | None:
     """Return the colocations as the scheduler reads them, with sets resolved; None without a whole CIB."""
-    cib = latest_cib(incident)
-    if cib is None or not is_configuration_complete(incident):
+    cib = latest_cib(data)
+    if cib is None or not is_configuration_complete(data):
         return None
-    sources = {constraint.id: constraint.source for constraint in constraints(incident, "colocation")}
+    sources = {constraint.id: constraint.source for constraint in constraints(data, "colocation")}
     resources = (inner for outer in cib.cluster.resources for inner in outer.walk())
     return [
         OuterColocation(
-            dependent=outermost_resource(incident, base_name(row.dependent.id)),
-            primary=outermost_resource(incident, base_name(row.primary.id)),
+            dependent=outermost_resource(data, base_name(row.dependent.id)),
+            primary=outermost_resource(data, base_name(row.primary.id)),
             score=row.score,
             primary_role=row.primary_role,
             source=sources.get(row.id),

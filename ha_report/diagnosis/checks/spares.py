@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import pairwise
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import is_linked
 from ha_report.cluster.config.ip_addresses import address_resources, interfaces_in_segment, needs_route
 from ha_report.cluster.config.lookups import agent_type
@@ -50,27 +50,27 @@ from ha_report.wording.phrases import format_date_time, listed
 _ACCOUNT_PARAMETERS = ("user", "pgdba")
 
 
-def _service_check(name: str) -> Callable[[Callable[[Incident, CheckedService], Verdicts]], Check]:
+def _service_check(name: str) -> Callable[[Callable[[ClusterData, CheckedService], Verdicts]], Check]:
     """Return a decorator that turns a check of one service into a check of all services."""
     return lambda check_service: Check(name, partial(_check_all_services, check_service), ())
 
 
-def _check_all_services(check_service: Callable[[Incident, CheckedService], Verdicts], incident: Incident) -> Verdicts:
-    if latest_cib(incident) is None:
+def _check_all_services(
+    check_service: Callable[[ClusterData, CheckedService], Verdicts], data: ClusterData
+) -> Verdicts:
+    if latest_cib(data) is None:
         yield NO_CIB
-    for service in services(incident):
-        yield from check_service(incident, service)
+    for service in services(data):
+        yield from check_service(data, service)
 
 
-def _violations_on_spares(incident: Incident, service: CheckedService, *kinds: str) -> Iterator[Violation]:
+def _violations_on_spares(data: ClusterData, service: CheckedService, *kinds: str) -> Iterator[Violation]:
     """Yield the faults of these kinds on a service's spare nodes, each with all nodes that have it."""
     resource = service.configured
     groups: dict[tuple[str, str | None], dict[str, inquiry.Fault]] = {}
     for node in service.spares:
-        for fault in start_faults(incident, resource.id, node):
-            if fault.kind in kinds and (
-                fault.rc or fault.kind != "no-path" or not _were_needs_tested(incident, service)
-            ):
+        for fault in start_faults(data, resource.id, node):
+            if fault.kind in kinds and (fault.rc or fault.kind != "no-path" or not _were_needs_tested(data, service)):
                 groups.setdefault((fault.kind, fault.culprit), {})[node] = fault
     for (kind, subject), by_node in groups.items():
         faults = list(by_node.values())
@@ -78,7 +78,7 @@ def _violations_on_spares(incident: Incident, service: CheckedService, *kinds: s
         violation_kind = "masked" if kind == "unit-masked" else "missing"
         yield Violation(
             violation_kind,
-            [source for fault in faults for source in start_proof(incident, resource.id, fault)],
+            [source for fault in faults for source in start_proof(data, resource.id, fault)],
             [step for fault in faults for step in (*fault.fix, *fault.verify)],
             at_most=failing_if(service.has_no_spare_but(by_node) and all(fault.rc for fault in faults)),
             resource=resource.id,
@@ -89,13 +89,13 @@ def _violations_on_spares(incident: Incident, service: CheckedService, *kinds: s
         )
 
 
-def _were_needs_tested(incident: Incident, service: CheckedService) -> bool:
+def _were_needs_tested(data: ClusterData, service: CheckedService) -> bool:
     """Say whether the service's requirements were tested on its spare nodes.
 
     If so, a mere difference is not reported.
     """
     pairs = [(active_node, node) for active_node in service.runs_on[:1] for node in service.spares]
-    return bool(pairs) and all(are_needs_tested(incident, service.configured.id, *pair) for pair in pairs)
+    return bool(pairs) and all(are_needs_tested(data, service.configured.id, *pair) for pair in pairs)
 
 
 def _data_verdicts(service: CheckedService, file: str, is_known: Callable[[str], object]) -> Verdicts:
@@ -103,37 +103,37 @@ def _data_verdicts(service: CheckedService, file: str, is_known: Callable[[str],
     return (PASSED if is_known(node) else MissingInput(file) for node in service.spares)
 
 
-def _address_verdicts(incident: Incident, service: CheckedService, *kinds: str) -> Verdicts:
+def _address_verdicts(data: ClusterData, service: CheckedService, *kinds: str) -> Verdicts:
     def is_known(node: str) -> bool:
-        network = network_at(incident, node, None)
+        network = network_at(data, node, None)
         return network is not None and network.is_whole and bool(network.addresses)
 
     if agent_type(service.configured.agent) in ("IPaddr2", "IPaddr"):
         yield from _data_verdicts(service, "ip_addr.txt", is_known)
-        yield from _violations_on_spares(incident, service, *kinds)
+        yield from _violations_on_spares(data, service, *kinds)
 
 
 @_service_check("address-network")
-def _check_address_network(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_address_network(data: ClusterData, service: CheckedService) -> Verdicts:
     if needs_route(service.configured.parameters):
-        yield from _address_verdicts(incident, service, "no-segment", "interface-down")
+        yield from _address_verdicts(data, service, "no-segment", "interface-down")
 
 
 @_service_check("address-interface")
-def _check_address_interface(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_address_interface(data: ClusterData, service: CheckedService) -> Verdicts:
     if service.configured.parameters.get("nic"):
-        yield from _address_verdicts(incident, service, "no-interface")
+        yield from _address_verdicts(data, service, "no-interface")
 
 
 @check("interface-names", needs_configuration)
-def _check_interface_names(incident: Incident) -> Verdicts:
-    for resource, address in address_resources(incident):
+def _check_interface_names(data: ClusterData) -> Verdicts:
+    for resource, address in address_resources(data):
         if resource.parameters.get("nic") or "nic" in resource.by_rule:
             continue
-        interfaces = interfaces_in_segment(incident, address)
+        interfaces = interfaces_in_segment(data, address)
         names = {name for name, _ in interfaces.values()}
         if len(names) <= 1:
-            if len(last_networks(incident)) > 1:
+            if len(last_networks(data)) > 1:
                 yield PASSED
             else:
                 yield MissingInput("ip_addr.txt")
@@ -150,38 +150,38 @@ def _check_interface_names(incident: Incident) -> Verdicts:
 
 
 @_service_check("agents-installed")
-def _check_agents_installed(incident: Incident, service: CheckedService) -> Verdicts:
-    name, agent, cib = service.configured.id, service.configured.agent, latest_cib(incident)
+def _check_agents_installed(data: ClusterData, service: CheckedService) -> Verdicts:
+    name, agent, cib = service.configured.id, service.configured.agent, latest_cib(data)
     bans = (ban for instance in service.instances for ban in instance.bans if ban.operation != "start")
     refused = {ban.node.name: ban.line for ban in bans if ban.node and ban.rc == OcfRc.NOT_INSTALLED}
     yield from _data_verdicts(
         service,
         "agents.txt",
-        lambda node: node in refused or agent_on(incident, node, agent) or unit_of(incident, node, agent),
+        lambda node: node in refused or agent_on(data, node, agent) or unit_of(data, node, agent),
     )
-    faults = list(_violations_on_spares(incident, service, "no-agent", "unit-masked"))
+    faults = list(_violations_on_spares(data, service, "no-agent", "unit-masked"))
     yield from faults
     if cib and not faults and (nodes := [node for node in service.spares if node in refused]):
         sources = [cib.source(refused[node]) for node in nodes]
-        steps = [reprobe_command(incident, name, node) for node in nodes]
+        steps = [reprobe_command(data, name, node) for node in nodes]
         level = failing_if(service.has_no_spare_but(nodes))
         yield Violation("refused", sources, steps, at_most=level, resource=name, nodes=listed(nodes))
 
 
 @_service_check("files-present")
-def _check_files_present(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_files_present(data: ClusterData, service: CheckedService) -> Verdicts:
     resource = service.configured
-    yield from _violations_on_spares(incident, service, "no-path")
+    yield from _violations_on_spares(data, service, "no-path")
     for parameter, path in resource.parameters.items():
-        if path.startswith("/") and has_fixed_content(path) and not is_below(path, *cluster_mounts(incident)):
-            statuses = {node: status_of(incident, node, path) for node in (*service.runs_on, *service.spares)}
+        if path.startswith("/") and has_fixed_content(path) and not is_below(path, *cluster_mounts(data)):
+            statuses = {node: status_of(data, node, path) for node in (*service.runs_on, *service.spares)}
             yield from _data_verdicts(service, "paths.txt", statuses.get)
             sums = {node: status for node, status in statuses.items() if status and status.checksum}
-            is_equivalent = all(has_same_settings(incident, path, *pair) for pair in pairwise(sums))
+            is_equivalent = all(has_same_settings(data, path, *pair) for pair in pairwise(sums))
             if (
                 len({status.checksum for status in sums.values()}) > 1
                 and not is_equivalent
-                and not _were_needs_tested(incident, service)
+                and not _were_needs_tested(data, service)
             ):
                 steps = [cluster_daemons.FILE_SUM.fill(file=path)]
                 sources = [resource.parameter_sources.get(parameter), *(status.source for status in sums.values())]
@@ -189,17 +189,17 @@ def _check_files_present(incident: Incident, service: CheckedService) -> Verdict
 
 
 @_service_check("accounts-present")
-def _check_accounts_present(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_accounts_present(data: ClusterData, service: CheckedService) -> Verdicts:
     resource = service.configured
-    yield from _violations_on_spares(incident, service, "no-account")
+    yield from _violations_on_spares(data, service, "no-account")
     for account in filter(None, map(resource.parameters.get, _ACCOUNT_PARAMETERS)):
-        accounts = {node: account_of(incident, node, account) for node in (*service.runs_on, *service.spares)}
+        accounts = {node: account_of(data, node, account) for node in (*service.runs_on, *service.spares)}
         yield from _data_verdicts(service, "accounts.txt", accounts.get)
         known = {node: row for node, row in accounts.items() if row and row.uid is not None}
         if (
             len({row.uid for row in known.values()}) > 1
-            and resources_with_agent(incident, "Filesystem")
-            and not _were_needs_tested(incident, service)
+            and resources_with_agent(data, "Filesystem")
+            and not _were_needs_tested(data, service)
         ):
             ids = format_values_by_node({node: str(row.uid) for node, row in known.items()})
             steps = [system.USER.fill(name=account)]
@@ -209,11 +209,11 @@ def _check_accounts_present(incident: Incident, service: CheckedService) -> Verd
 
 
 @_service_check("certificates")
-def _check_certificates(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_certificates(data: ClusterData, service: CheckedService) -> Verdicts:
     name = service.configured.id
-    now_us = incident.window_us[1]
+    now_us = data.window_us[1]
     for node in (*service.runs_on, *service.spares):
-        for path, end_us, source in certificates_of(incident, node, name):
+        for path, end_us, source in certificates_of(data, node, name):
             expires_soon = now_us is not None and end_us < now_us + EXPIRES_SOON
             if expires_soon:
                 yield Violation("ends", [source], resource=name, node=node, path=path, time=format_date_time(end_us))
@@ -221,40 +221,40 @@ def _check_certificates(incident: Incident, service: CheckedService) -> Verdicts
                 yield PASSED
 
 
-@per_incident
-def _servers(incident: Incident) -> dict[int, dict[str, ListeningPort]]:
+@per_cluster
+def _servers(data: ClusterData) -> dict[int, dict[str, ListeningPort]]:
     """Map each port to the resources that listen on it. Resources that run on several nodes are omitted."""
     servers: dict[int, dict[str, ListeningPort]] = {}
-    for service in services(incident):
+    for service in services(data):
         if len(service.runs_on) == 1:
-            for port in ports_of(incident, service.runs_on[0], service.configured.id):
+            for port in ports_of(data, service.runs_on[0], service.configured.id):
                 servers.setdefault(port.port, {})[service.configured.id] = port
     return servers
 
 
-def _may_be_connected(incident: Incident, node: str, resource: str, port: int) -> bool:
+def _may_be_connected(data: ClusterData, node: str, resource: str, port: int) -> bool:
     """Say whether a resource may hold a persistent connection to a port.
 
     A proxy connects per request, and starts without it.
     """
-    is_connected = any(need.thing.endswith(f":{port}") for need in needs_of(incident, node, resource, "peer"))
-    return is_connected or not needs_of(incident, node, resource, "process")
+    is_connected = any(need.thing.endswith(f":{port}") for need in needs_of(data, node, resource, "peer"))
+    return is_connected or not needs_of(data, node, resource, "process")
 
 
 @_service_check("order-of-clients")
-def _check_order_of_clients(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_order_of_clients(data: ClusterData, service: CheckedService) -> Verdicts:
     name, node = service.configured.id, next(iter(service.runs_on), "")
-    wanted = [(host, port, source) for host, port, source in possible_hosts(incident, node, name) if port]
-    local = {"localhost", "127.0.0.1", *(address for _, address in address_resources(incident))} if wanted else set()
+    wanted = [(host, port, source) for host, port, source in possible_hosts(data, node, name) if port]
+    local = {"localhost", "127.0.0.1", *(address for _, address in address_resources(data))} if wanted else set()
     for host, port, source in {row[1]: row for row in wanted}.values():
-        servers, entry = _servers(incident).get(port, {}), host_entry(incident, node, host)
+        servers, entry = _servers(data).get(port, {}), host_entry(data, node, host)
         resolved = entry.address if entry else host
         if name in servers or local.isdisjoint((host, resolved)):
             continue
         for server, listener in servers.items():
-            is_ordered = is_linked(incident, "order", name, server) or is_linked(incident, "order", server, name)
-            steps = add_order(incident, server, name)
-            level = CheckLevel.AT_RISK if _may_be_connected(incident, node, name, port) else CheckLevel.ADVICE
+            is_ordered = is_linked(data, "order", name, server) or is_linked(data, "order", server, name)
+            steps = add_order(data, server, name)
+            level = CheckLevel.AT_RISK if _may_be_connected(data, node, name, port) else CheckLevel.ADVICE
             violation = Violation(
                 "none", [source, listener.source], steps, at_most=level, resource=name, first=server, port=str(port)
             )

@@ -2,7 +2,7 @@
 
 import re
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
 from ha_report.cluster.config.lookups import machine_facts, properties_of, property_source
 from ha_report.cluster.model.configuration import ConfiguredResource, DrbdConnection
@@ -54,10 +54,10 @@ _CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
 _HANA = ("SAPHana", "SAPHanaController")
 
 
-def _drbd_options(incident: Incident, resource: ConfiguredResource) -> tuple[dict[str, Setting], Source] | None:
+def _drbd_options(data: ClusterData, resource: ConfiguredResource) -> tuple[dict[str, Setting], Source] | None:
     """Return a DRBD resource's options, merged with the common section, and its line in drbd.conf; None if unknown."""
     name = resource.parameters.get("drbd_resource")
-    sections = [(node, row) for node, facts in machine_facts(incident) for row in facts.drbd_resources]
+    sections = [(node, row) for node, facts in machine_facts(data) for row in facts.drbd_resources]
     node, section = next(((node, row) for node, row in sections if name and row.name == name), (None, None))
     if section is None:
         return None
@@ -70,9 +70,9 @@ def _value(options: dict[str, Setting], name: str, default: str) -> str:
 
 
 @check("drbd-fencing", needs_configuration)
-def _check_drbd_fencing(incident: Incident) -> Verdicts:
-    for resource in resources_with_agent(incident, "drbd"):
-        if (drbd_config := _drbd_options(incident, resource)) is None:
+def _check_drbd_fencing(data: ClusterData) -> Verdicts:
+    for resource in resources_with_agent(data, "drbd"):
+        if (drbd_config := _drbd_options(data, resource)) is None:
             yield MissingInput("drbd.conf")
             continue
         options, source = drbd_config
@@ -90,9 +90,9 @@ def _check_drbd_fencing(incident: Incident) -> Verdicts:
 
 
 @check("drbd-protocol", needs_configuration)
-def _check_drbd_protocol(incident: Incident) -> Verdicts:
-    for resource in resources_with_agent(incident, "drbd"):
-        if (drbd_config := _drbd_options(incident, resource)) is None:
+def _check_drbd_protocol(data: ClusterData) -> Verdicts:
+    for resource in resources_with_agent(data, "drbd"):
+        if (drbd_config := _drbd_options(data, resource)) is None:
             yield MissingInput("drbd.conf")
         elif (protocol := _value(drbd_config[0], "protocol", "C").upper()) == "C":
             yield PASSED
@@ -104,19 +104,19 @@ def _check_drbd_protocol(incident: Incident) -> Verdicts:
 
 
 @check("drbd-state", needs_configuration)
-def _check_drbd_state(incident: Incident) -> Verdicts:
-    if not resources_with_agent(incident, "drbd"):
+def _check_drbd_state(data: ClusterData) -> Verdicts:
+    if not resources_with_agent(data, "drbd"):
         return
-    yield PASSED if drbd_statuses(incident) else MissingInput("drbd_info.txt")
+    yield PASSED if drbd_statuses(data) else MissingInput("drbd_info.txt")
     violations = {
         (node, connection.device): violation
-        for node, connection in drbd_connections(incident)
-        if (violation := _drbd_violation(incident, node, connection))
+        for node, connection in drbd_connections(data)
+        if (violation := _drbd_violation(data, node, connection))
     }
     yield from violations.values()
 
 
-def _drbd_violation(incident: Incident, node: str | None, connection: DrbdConnection) -> Violation | None:
+def _drbd_violation(data: ClusterData, node: str | None, connection: DrbdConnection) -> Violation | None:
     steps = [storage.DRBD_CONNECTIONS.on(node), storage.DRBD_DISKS.on(node)]
     if connection.suspended:
         return Violation(
@@ -128,8 +128,8 @@ def _drbd_violation(incident: Incident, node: str | None, connection: DrbdConnec
         # DRBD refuses to promote such a copy when it has no peer.  One that is being synchronized will recover.
         is_only_spare = (
             not is_connected(connection)
-            and len(full_nodes(incident)) == TWO_NODES
-            and len(resources_with_agent(incident, "drbd")) == 1
+            and len(full_nodes(data)) == TWO_NODES
+            and len(resources_with_agent(data, "drbd")) == 1
         )
         return Violation(
             "stale",
@@ -146,77 +146,77 @@ def _drbd_violation(incident: Incident, node: str | None, connection: DrbdConnec
 
 
 @check("drbd-clone", needs_configuration)
-def _check_drbd_clone(incident: Incident) -> Verdicts:
-    for resource in resources_with_agent(incident, "drbd"):
-        clone = clone_of(incident, resource.id)
-        if clone is None or not is_configuration_complete(incident):
-            if not is_configuration_complete(incident):
+def _check_drbd_clone(data: ClusterData) -> Verdicts:
+    for resource in resources_with_agent(data, "drbd"):
+        clone = clone_of(data, resource.id)
+        if clone is None or not is_configuration_complete(data):
+            if not is_configuration_complete(data):
                 yield NO_CIB
             continue
         yield PASSED
         is_waived = is_true(resource.parameters.get("ignore_missing_notifications"))
-        if not is_waived and not is_true(meta_of(incident, resource, "notify")[0]):
+        if not is_waived and not is_true(meta_of(data, resource, "notify")[0]):
             yield Violation(
-                "notify", [clone.source], set_clone_meta(incident, resource.id, "notify", "true"), resource=clone.id
+                "notify", [clone.source], set_clone_meta(data, resource.id, "notify", "true"), resource=clone.id
             )
         for name in ("clone-node-max", "promoted-node-max", "master-node-max"):
             if (whole_number(clone.meta.get(name)) or 1) > 1:
-                steps = set_clone_meta(incident, resource.id, name, "1")
+                steps = set_clone_meta(data, resource.id, name, "1")
                 yield Violation(
                     "instances", [clone.source], steps, resource=clone.id, setting=f"{name}={clone.meta[name]}"
                 )
 
 
-def _cluster_file_systems(incident: Incident) -> list[ConfiguredResource]:
-    file_systems = resources_with_agent(incident, "Filesystem")
+def _cluster_file_systems(data: ClusterData) -> list[ConfiguredResource]:
+    file_systems = resources_with_agent(data, "Filesystem")
     return [resource for resource in file_systems if resource.parameters.get("fstype") in _CLUSTER_FILE_SYSTEMS]
 
 
 @check("freeze-without-quorum", needs_configuration)
-def _check_freeze_without_quorum(incident: Incident) -> Verdicts:
-    policy = properties_of(incident).get("no-quorum-policy", "stop")
-    for resource in _cluster_file_systems(incident)[:1]:
-        if policy in ("stop", "demote") and is_configuration_complete(incident):
-            sources = [property_source(incident, "no-quorum-policy"), resource.parameter_sources.get("fstype")]
-            steps = set_property(incident, "no-quorum-policy", "freeze")
+def _check_freeze_without_quorum(data: ClusterData) -> Verdicts:
+    policy = properties_of(data).get("no-quorum-policy", "stop")
+    for resource in _cluster_file_systems(data)[:1]:
+        if policy in ("stop", "demote") and is_configuration_complete(data):
+            sources = [property_source(data, "no-quorum-policy"), resource.parameter_sources.get("fstype")]
+            steps = set_property(data, "no-quorum-policy", "freeze")
             yield Violation(
                 "stops", sources, steps, resource=resource.id, policy=policy, type=resource.parameters["fstype"]
             )
         else:
-            yield PASSED if is_configuration_complete(incident) else NO_CIB
+            yield PASSED if is_configuration_complete(data) else NO_CIB
 
 
 @check("lock-manager", needs_configuration)
-def _check_lock_manager(incident: Incident) -> Verdicts:
-    managers = resources_with_agent(incident, "controld", "dlm", "dlm.service")  # the agent, or the unit
-    for resource in _cluster_file_systems(incident):
-        if not is_configuration_complete(incident):
+def _check_lock_manager(data: ClusterData) -> Verdicts:
+    managers = resources_with_agent(data, "controld", "dlm", "dlm.service")  # the agent, or the unit
+    for resource in _cluster_file_systems(data):
+        if not is_configuration_complete(data):
             yield NO_CIB
         elif managers:
-            yield _lock_manager_verdict(incident, resource, managers[0])
-        elif resource.parameters["fstype"] == "gfs2" and incident.cluster.stack != "cman":  # OCFS2 has one of its own
+            yield _lock_manager_verdict(data, resource, managers[0])
+        elif resource.parameters["fstype"] == "gfs2" and data.cluster.stack != "cman":  # OCFS2 has one of its own
             yield Violation("none", [resource.source], resource=resource.id)
-    if managers and fencing_is_off(incident):
-        sources = [property_source(incident, "fencing-enabled", "stonith-enabled"), managers[0].source]
-        yield Violation("no-fencing", sources, turn_on_fencing(incident), resource=managers[0].id)
+    if managers and fencing_is_off(data):
+        sources = [property_source(data, "fencing-enabled", "stonith-enabled"), managers[0].source]
+        yield Violation("no-fencing", sources, turn_on_fencing(data), resource=managers[0].id)
 
 
-def _lock_manager_verdict(incident: Incident, resource: ConfiguredResource, manager: ConfiguredResource) -> Verdict:
-    first, then = outermost_resource(incident, manager.id), outermost_resource(incident, resource.id)
-    if clone_of(incident, manager.id) is None:
+def _lock_manager_verdict(data: ClusterData, resource: ConfiguredResource, manager: ConfiguredResource) -> Verdict:
+    first, then = outermost_resource(data, manager.id), outermost_resource(data, resource.id)
+    if clone_of(data, manager.id) is None:
         return Violation("no-clone", [manager.source], resource=manager.id)
-    steps = () if is_linked(incident, "order", then, first) else add_order(incident, first, then)
-    if not is_linked(incident, "colocation", then, first):
-        steps += add_colocation(incident, then, first)
+    steps = () if is_linked(data, "order", then, first) else add_order(data, first, then)
+    if not is_linked(data, "colocation", then, first):
+        steps += add_colocation(data, then, first)
     if steps:
         return Violation("unbound", [resource.source, manager.source], steps, resource=then, first=first)
     return PASSED
 
 
 @check("cloned-file-system", needs_configuration)
-def _check_cloned_file_system(incident: Incident) -> Verdicts:
-    for resource in resources_with_agent(incident, "Filesystem"):
-        clone, kind = clone_of(incident, resource.id), resource.parameters.get("fstype")
+def _check_cloned_file_system(data: ClusterData) -> Verdicts:
+    for resource in resources_with_agent(data, "Filesystem"):
+        clone, kind = clone_of(data, resource.id), resource.parameters.get("fstype")
         if clone is None:
             continue
         types = check_texts("storage")["cloned-file-system"].values
@@ -226,21 +226,21 @@ def _check_cloned_file_system(incident: Incident) -> Verdicts:
             continue
         is_forced = is_true(resource.parameters.get("force_clones"))
         is_refused = kind in (*types["local"], *types["writable"])  # newer agents know more shared types
-        sources, steps = [resource.parameter_sources.get("fstype"), clone.source], [show_resource(incident, clone.id)]
+        sources, steps = [resource.parameter_sources.get("fstype"), clone.source], [show_resource(data, clone.id)]
         level = failing_if(is_refused)
         outcome = "forced" if is_forced else "refused"
         yield Violation(outcome, sources, steps, at_most=level, resource=resource.id, type=kind)
 
 
 @check("hana-in-sync", needs_configuration)
-def _check_hana_replication(incident: Incident) -> Verdicts:
-    for resource in resources_with_agent(incident, *_HANA):
+def _check_hana_replication(data: ClusterData) -> Verdicts:
+    for resource in resources_with_agent(data, *_HANA):
         sid = resource.parameters.get("SID", "").lower()
         states = _hana_attributes(
-            incident, re.compile(rf"hana_{re.escape(sid)}_(?:(?:glob_)?sync_state|glob_srHook|site_sr(?:Hook|Poll)_.+)")
+            data, re.compile(rf"hana_{re.escape(sid)}_(?:(?:glob_)?sync_state|glob_srHook|site_sr(?:Hook|Poll)_.+)")
         )
-        modes = _hana_attributes(incident, re.compile(rf"hana_{re.escape(sid)}_(?:(?:glob_)?srmode|site_srMode_.+)"))
-        steps, verify = [sap.HANA_REPLICATION.fill(sid=sid)], [watch_attributes(incident)]
+        modes = _hana_attributes(data, re.compile(rf"hana_{re.escape(sid)}_(?:(?:glob_)?srmode|site_srMode_.+)"))
+        steps, verify = [sap.HANA_REPLICATION.fill(sid=sid)], [watch_attributes(data)]
         if "SFAIL" in states:
             level = failing_if("SOK" not in states)  # else the hook and the agent disagree, or there is a third site
             yield Violation("failed", [states["SFAIL"]], steps, at_most=level, verify=verify, resource=resource.id)
@@ -250,22 +250,20 @@ def _check_hana_replication(incident: Incident) -> Verdicts:
             yield PASSED if "SOK" in states else MissingInput("crm_mon.txt")
 
 
-def _hana_attributes(incident: Incident, names: re.Pattern[str]) -> dict[str, Source | None]:
+def _hana_attributes(data: ClusterData, names: re.Pattern[str]) -> dict[str, Source | None]:
     """Map the values of the matching node attributes and cluster properties to their source lines."""
     sources_by_value = {
-        value: property_source(incident, name)
-        for name, value in properties_of(incident).items()
-        if names.fullmatch(name)
+        value: property_source(data, name) for name, value in properties_of(data).items() if names.fullmatch(name)
     }
-    for node, attributes in incident.attributes.items():
+    for node, attributes in data.attributes.items():
         for name in filter(names.fullmatch, attributes):
-            sources_by_value.setdefault(attributes[name].strip(), _attribute_line(incident, node, name))
+            sources_by_value.setdefault(attributes[name].strip(), _attribute_line(data, node, name))
     return sources_by_value
 
 
-def _attribute_line(incident: Incident, node: str, name: str) -> Source | None:
-    value, cib = incident.attributes[node][name].strip(), latest_cib(incident)
+def _attribute_line(data: ClusterData, node: str, name: str) -> Source | None:
+    value, cib = data.attributes[node][name].strip(), latest_cib(data)
     in_cib = cib.cluster.node(node) if cib else None
     if cib and in_cib and in_cib.attributes.get(name) == value:
         return cib.source(line_of(in_cib.attributes[name]))
-    return next((Source(line.file, line.line) for line in status_line_of(incident, "", name, value)), None)
+    return next((Source(line.file, line.line) for line in status_line_of(data, "", name, value)), None)

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Source
 from ha_report.results.check_result import CheckLevel
 
@@ -57,20 +57,20 @@ class Check(NamedTuple):
     """A function that inspects the cluster's setup, and its preconditions."""
 
     id: str  # also the name of its texts
-    inspect: Callable[[Incident], Verdicts]
-    conditions: tuple[Callable[[Incident], UnmetCondition], ...]
+    inspect: Callable[[ClusterData], Verdicts]
+    conditions: tuple[Callable[[ClusterData], UnmetCondition], ...]
 
-    def __call__(self, incident: Incident) -> Iterable[Verdict]:
+    def __call__(self, data: ClusterData) -> Iterable[Verdict]:
         """Return the function's verdicts, or the missing files of the first unmet precondition."""
         for condition in self.conditions:
-            if (missing_files := condition(incident)) is not None:
+            if (missing_files := condition(data)) is not None:
                 return missing_files
-        return self.inspect(incident)
+        return self.inspect(data)
 
 
 def check(
-    name: str, *conditions: Callable[[Incident], UnmetCondition]
-) -> Callable[[Callable[[Incident], Verdicts]], Check]:
+    name: str, *conditions: Callable[[ClusterData], UnmetCondition]
+) -> Callable[[Callable[[ClusterData], Verdicts]], Check]:
     """Return a decorator that turns a function into a check."""
     return lambda inspect: Check(name, inspect, conditions)
 

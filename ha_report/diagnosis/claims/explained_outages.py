@@ -1,6 +1,6 @@
 """Determines which claims explain the resources that are down at the end of the files."""
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
 from ha_report.diagnosis.claim_subjects import affected_resources
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended_outages
@@ -16,47 +16,45 @@ _NEEDS_FENCING = ("node-lost", "node-lost-for-good", "waits-for-fencing")
 _NEEDS_CONNECTION = ("remote-offline", "guest-offline")
 
 
-def with_outages(incident: Incident, finding: Finding) -> Finding:
+def with_outages(data: ClusterData, finding: Finding) -> Finding:
     """Record the outages that a claim explains: of its own resources, and of resources that are waiting because of it."""
-    claim, down = finding.claim, unintended_outages(incident)
+    claim, down = finding.claim, unintended_outages(data)
     if not down or claim.over_us is not None or claim.depth >= Depth.QUOTATION or claim.is_about_future:
         return finding
-    if claim.topic != Topic.HELD_BACK and (finding.severity == "notice" or _has_run_since(incident, finding)):
+    if claim.topic != Topic.HELD_BACK and (finding.severity == "notice" or _has_run_since(data, finding)):
         return finding
-    names = set(affected_resources(incident, finding))
+    names = set(affected_resources(data, finding))
     subjects: set[object] = {*names, finding.node} if claim.topic in (Topic.FENCING, Topic.LOST_NODE) else set(names)
     subjects.update((line.file, line.line) for line in finding.evidence if claim.topic == Topic.MESSAGE)
-    names.update(name for subject in subjects for name in _resources_by_blocker(incident).get(subject, ()))
+    names.update(name for subject in subjects for name in _resources_by_blocker(data).get(subject, ()))
     if claim.topic == Topic.LOST_NODE:
-        names |= _resources_queued_behind(incident, names)
+        names |= _resources_queued_behind(data, names)
     outages = tuple(sorted(names & down))
     last = (
-        fact
-        for name in outages
-        for fact in facts_of_resource(incident, name, FactKind.DOWN, FactKind.NOT_PROMOTED)[-1:]
+        fact for name in outages for fact in facts_of_resource(data, name, FactKind.DOWN, FactKind.NOT_PROMOTED)[-1:]
     )
     stated = (fact.id for fact in last if fact.lasts and claim.topic == Topic.HELD_BACK)  # their titles name the outage
     return finding._replace(claim=claim._replace(outages=outages, stated=(*claim.stated, *stated)))
 
 
-def _resources_queued_behind(incident: Incident, names: set[str]) -> set[str]:
+def _resources_queued_behind(data: ClusterData, names: set[str]) -> set[str]:
     """Return the resources that the cluster is about to start, while it is still starting one of `names`."""
-    if not any(start.base_resource in names for start, _ in starts_under_way(incident)):
+    if not any(start.base_resource in names for start, _ in starts_under_way(data)):
         return set()
-    return {name for name, links in outage_chains(incident).items() if any(link.kind == "starts" for link in links)}
+    return {name for name, links in outage_chains(data).items() if any(link.kind == "starts" for link in links)}
 
 
-def _has_run_since(incident: Incident, finding: Finding) -> bool:
+def _has_run_since(data: ClusterData, finding: Finding) -> bool:
     if not (finding.resource and finding.time):
         return False
-    return is_superseded(incident, base_name(finding.resource), microseconds(finding.time))
+    return is_superseded(data, base_name(finding.resource), microseconds(finding.time))
 
 
-@per_incident
-def _resources_by_blocker(incident: Incident) -> dict[object, set[str]]:
+@per_cluster
+def _resources_by_blocker(data: ClusterData) -> dict[object, set[str]]:
     """Map each failed resource, lost node or daemon's log line to the resources that are down because of it."""
     waiting: dict[object, set[str]] = {}
-    for name, links in outage_chains(incident).items():
+    for name, links in outage_chains(data).items():
         for link in links:
             if link.kind in (*_NEEDS_FENCING, *_NEEDS_CONNECTION):
                 waiting.setdefault(link.node, set()).add(name)

@@ -12,7 +12,7 @@ from fnmatch import fnmatchcase
 from math import inf
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import base_name
@@ -57,12 +57,12 @@ class Edge(NamedTuple):
     target: int
 
 
-def rival_edges(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
+def rival_edges(data: ClusterData, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Edge]:
     """Yield an edge to each claim whose failures are all explained better by other claims.
 
     Last-resort rules lose. Otherwise confidence decides, then depth, then the number of failures explained.
     """
-    explained = dict(zip(claims, failures_of_each(incident, claims.values()), strict=True))
+    explained = dict(zip(claims, failures_of_each(data, claims.values()), strict=True))
 
     def weakness(number: int) -> tuple[bool, int, int, int]:
         finding = claims[number]
@@ -125,10 +125,10 @@ def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
     )
 
 
-def preceding_monitor_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
+def preceding_monitor_edges(data: ClusterData, claims: Claims) -> Iterator[Edge]:
     """Yield an edge from a failed start or stop to the failed monitor before it on that node, if both have the same cause."""
-    all_failures = failures(incident)
-    explained = dict(zip(claims, failures_of_each(incident, claims.values()), strict=True))
+    all_failures = failures(data)
+    explained = dict(zip(claims, failures_of_each(data, claims.values()), strict=True))
     monitors: dict[tuple[str | None, str | None], list[int]] = defaultdict(list)
     for number, failure_numbers in explained.items():
         if (
@@ -142,20 +142,20 @@ def preceding_monitor_edges(incident: Incident, claims: Claims) -> Iterator[Edge
             earlier = monitors[all_failures[min(failure_numbers)].resource, claims[source].node]
             for target in earlier:
                 if len(explained[target] - failure_numbers) == 1 and _precedes_with_same_cause(
-                    incident, claims[target], claims[source]
+                    data, claims[target], claims[source]
                 ):
                     earlier.remove(target)
                     yield Edge(source, Relation.PRECEDING_MONITOR, target)
                     break
 
 
-def _precedes_with_same_cause(incident: Incident, monitor: Finding, later: Finding) -> bool:
+def _precedes_with_same_cause(data: ClusterData, monitor: Finding, later: Finding) -> bool:
     is_inherited = any(tested.is_chosen and tested.kind == CauseKind.EARLIER.value for tested in later.claim.tested)
-    is_same = _cause_of(incident, monitor) is not None and _cause_of(incident, monitor) == _cause_of(incident, later)
+    is_same = _cause_of(data, monitor) is not None and _cause_of(data, monitor) == _cause_of(data, later)
     return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= CONSEQUENCE_FOLLOWS_S
 
 
-def _cause_of(incident: Incident, finding: Finding) -> str | None:
+def _cause_of(data: ClusterData, finding: Finding) -> str | None:
     """Return a key for a failure's cause.
 
     Messages are ignored before Pacemaker 1.1.18, which can repeat a stale exit reason.
@@ -163,7 +163,7 @@ def _cause_of(incident: Incident, finding: Finding) -> str | None:
     for tested in finding.claim.tested:
         if tested.is_chosen and tested.kind == CauseKind.INSTANCE.value and finding.basis.names_cause:
             return tested.clause  # the agent's message is the same, whatever ended the instance
-    messages = _messages(finding) if has_pacemaker(incident, 1, 1, 18) else []
+    messages = _messages(finding) if has_pacemaker(data, 1, 1, 18) else []
     return finding.claim.faulty or finding.symptom or next(iter(messages), None)
 
 
@@ -178,7 +178,7 @@ def _seconds_between(first: Finding, second: Finding) -> float:
     return -inf
 
 
-def cause_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
+def cause_edges(data: ClusterData, claims: Claims) -> Iterator[Edge]:
     """Yield an edge to each claim from its most confident cause.
 
     Causes come from the link table, or from a faulty path or address that the claim's messages mention.
@@ -188,7 +188,7 @@ def cause_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
     for number, finding in claims.items():
         by_id[finding.rule].append(number)
         by_id[finding.symptom].append(number)
-        for object_name in _faulty_objects(incident, finding):
+        for object_name in _faulty_objects(data, finding):
             by_object[finding.node, object_name].append(number)
     for target, effect in claims.items():
         sources = [
@@ -197,14 +197,14 @@ def cause_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
             if effect.rule in link.effects
             for name in link.causes
             for source in by_id.get(name, ())
-            if source != target and TESTS[link.test](incident, claims[source], effect)
+            if source != target and TESTS[link.test](data, claims[source], effect)
         ]
         object_sources = (
             source
             for object_name in _mentioned_objects(effect)
             for source in by_object.get((effect.node, object_name), ())
         )
-        sources += [source for source in object_sources if _was_broken_then(incident, claims[source], effect)]
+        sources += [source for source in object_sources if _was_broken_then(data, claims[source], effect)]
         if sources:
             yield Edge(
                 min(sources, key=lambda source: (finding_rank(claims[source].confidence), source)),
@@ -213,12 +213,12 @@ def cause_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
             )
 
 
-def _faulty_objects(incident: Incident, finding: Finding) -> list[str]:
+def _faulty_objects(data: ClusterData, finding: Finding) -> list[str]:
     """Return the mount point or address that a failed resource provides, and the object proved to be faulty."""
     if finding.severity != "error" or finding.claim.topic is not Topic.FAULT:
         return []
     objects = [finding.claim.faulty]
-    if finding.resource and (parameters := parameters_of(incident, base_name(finding.resource))):
+    if finding.resource and (parameters := parameters_of(data, base_name(finding.resource))):
         objects = [parameters.get("directory"), parameters.get("ip"), *objects]
     return [name for name in objects if name]
 
@@ -232,12 +232,12 @@ def _mentioned_objects(finding: Finding) -> Iterator[str]:
         yield from (part for path in message.paths for part in path_ancestors(path) if part != "/")
 
 
-def _was_broken_then(incident: Incident, cause: Finding, effect: Finding) -> bool:
+def _was_broken_then(data: ClusterData, cause: Finding, effect: Finding) -> bool:
     """Say whether the cause was present when the effect began.
 
     A monitor can notice a fault later than a service does.  A stop that fails later is part of the recovery.
     """
-    operations = {fact_with_id(incident, fact_id).detail for fact_id in cause.claim.facts}
+    operations = {fact_with_id(data, fact_id).detail for fact_id in cause.claim.facts}
     if _seconds_between(cause, effect) < 0 and operations and operations <= {None, "stop"}:
         return False
     is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
@@ -264,12 +264,12 @@ def inherit_depth(cause: Finding, effect: Finding) -> Finding:
     return effect._replace(claim=claim)
 
 
-def _absent_nodes(incident: Incident, finding: Finding) -> set[str]:
+def _absent_nodes(data: ClusterData, finding: Finding) -> set[str]:
     sides = finding.claim.nodes if finding.claim.topic == Topic.NETWORK else ()  # a node that had left is on neither
-    return {node for node in sides or affected_nodes(incident, finding) if is_node_up(incident, node) is not True}
+    return {node for node in sides or affected_nodes(data, finding) if is_node_up(data, node) is not True}
 
 
-def _is_error_on_absent_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
+def _is_error_on_absent_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
     """Say whether the cause is an error on an absent node.
 
     It must precede an event, but a state can have a cause from any time.
@@ -278,48 +278,46 @@ def _is_error_on_absent_node(incident: Incident, cause: Finding, effect: Finding
     is_in_time = is_state or _seconds_between(cause, effect) >= -CLOCK_SKEW_S
     if cause.claim.over_us and (is_state or (effect.time and microseconds(effect.time) > cause.claim.over_us)):
         return False
-    return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(incident, effect)
+    return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(data, effect)
 
 
-def _is_about_unexplained_resource(incident: Incident, cause: Finding, effect: Finding) -> bool:
+def _is_about_unexplained_resource(data: ClusterData, cause: Finding, effect: Finding) -> bool:
     if effect.resource is None or effect.symptom is not None or effect.claim.depth > Depth.FAILURE:
         return False
-    is_named = base_name(effect.resource) in affected_resources(incident, cause)
+    is_named = base_name(effect.resource) in affected_resources(data, cause)
     return cause.node == effect.resource or (cause.node == effect.node and is_named)
 
 
-def _is_right_after_on_its_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
-    return 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_PRECEDES_S and cause.node in affected_nodes(
-        incident, effect
-    )
+def _is_right_after_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    return 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_PRECEDES_S and cause.node in affected_nodes(data, effect)
 
 
-def _led_to_its_fencing(incident: Incident, cause: Finding, effect: Finding) -> bool:
+def _led_to_its_fencing(data: ClusterData, cause: Finding, effect: Finding) -> bool:
     is_soon = cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
-    return is_soon and involves_node_loss(incident, cause)
+    return is_soon and involves_node_loss(data, cause)
 
 
-def _is_unexplained_later_on_its_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
+def _is_unexplained_later_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
     is_unexplained = effect.claim.is_cause_unknown and effect.symptom is None and cause.severity == "error"
     return (
         is_unexplained
-        and cause.node in affected_nodes(incident, effect)
+        and cause.node in affected_nodes(data, effect)
         and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
     )
 
 
-def _is_storage_after_split_brain(incident: Incident, cause: Finding, effect: Finding) -> bool:
-    if set(cause.evidence).isdisjoint(quotes(incident, events_of(incident, "drbd-split-brain"))):
+def _is_storage_after_split_brain(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    if set(cause.evidence).isdisjoint(quotes(data, events_of(data, "drbd-split-brain"))):
         return False
-    is_storage = effect.resource and agent_type(agent_of(incident, effect.resource)) in ("Filesystem", "drbd")
+    is_storage = effect.resource and agent_type(agent_of(data, effect.resource)) in ("Filesystem", "drbd")
     is_in_time = not (cause.time and effect.time) or _seconds_between(cause, effect) >= -CLOCK_SKEW_S
     return bool(is_storage) and is_in_time and effect.claim.is_cause_unknown
 
 
-TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
-    "always": lambda _incident, _cause, _effect: True,
-    "a_node_is_absent": lambda incident, _cause, effect: bool(_absent_nodes(incident, effect)),
-    "cause_on_absent_node": lambda incident, cause, effect: cause.node in _absent_nodes(incident, effect),
+TESTS: dict[str, Callable[[ClusterData, Finding, Finding], bool]] = {
+    "always": lambda _data, _cause, _effect: True,
+    "a_node_is_absent": lambda data, _cause, effect: bool(_absent_nodes(data, effect)),
+    "cause_on_absent_node": lambda data, cause, effect: cause.node in _absent_nodes(data, effect),
     "error_on_absent_node": _is_error_on_absent_node,
     "about_unexplained_resource": _is_about_unexplained_resource,
     "right_after_on_its_node": _is_right_after_on_its_node,

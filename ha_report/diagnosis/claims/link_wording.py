@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import islice
 from operator import itemgetter
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, known_nodes, parents_of
 from ha_report.cluster.config.typos import similar_names
 from ha_report.cluster.event_lookups import events_of, quotes
@@ -41,7 +41,7 @@ _MAX_QUOTED = 2  # limit on the lines quoted from a cause, and on unexplained er
 
 
 def finish_findings(
-    incident: Incident,
+    data: ClusterData,
     claims: Sequence[Finding],
     edges: Sequence[Edge],
     order: Sequence[int],
@@ -52,57 +52,52 @@ def finish_findings(
     monitors = {edge.source: claims[edge.target] for edge in edges if edge.relation == Relation.PRECEDING_MONITOR}
     findings = []
     for number in order:
-        finding = _with_monitor(incident, claims[number], monitors.get(number))
+        finding = _with_monitor(data, claims[number], monitors.get(number))
         if number in causes:
             cause = causes[number]
-            finding = _with_cause(incident, finding, rules[finding.rule], claims[cause], order.index(cause))
-        findings.append(with_misspelt_node(incident, finding))
+            finding = _with_cause(data, finding, rules[finding.rule], claims[cause], order.index(cause))
+        findings.append(with_misspelt_node(data, finding))
     for addition in (_with_card_fault, _with_fence_race, _with_lost_quorum):
-        _add_once(incident, findings, addition)
+        _add_once(data, findings, addition)
     if findings:
-        findings[0] = findings[0]._replace(parts=(*findings[0].parts, *_causes_on_other_nodes(incident, findings)))
+        findings[0] = findings[0]._replace(parts=(*findings[0].parts, *_causes_on_other_nodes(data, findings)))
     if findings and findings[0].confidence != CERTAIN:
         findings[0] = findings[0]._replace(
-            parts=(*findings[0].parts, *islice(_unexplained_errors(incident, findings), _MAX_QUOTED))
+            parts=(*findings[0].parts, *islice(_unexplained_errors(data, findings), _MAX_QUOTED))
         )
-    return [_finish_finding(incident, with_impact(incident, with_changes(incident, finding))) for finding in findings]
+    return [_finish_finding(data, with_impact(data, with_changes(data, finding))) for finding in findings]
 
 
 def with_repeats(
-    incident: Incident, findings: Mapping[int, Finding], claims: Sequence[Finding], edges: Sequence[Edge]
+    data: ClusterData, findings: Mapping[int, Finding], claims: Sequence[Finding], edges: Sequence[Edge]
 ) -> list[Finding]:
     """Add to each merged finding those on its earlier incidents.  `findings` are keyed by their claims' numbers."""
     monitors = {edge.source: claims[edge.target] for edge in edges if edge.relation == Relation.PRECEDING_MONITOR}
     merged = [(time, edge) for edge in edges if edge.relation == Relation.RECURS and (time := claims[edge.target].time)]
     repeats: dict[int, list[Finding]] = {number: [] for number in findings}
     for _, (source, _, target) in sorted(merged, key=itemgetter(0))[-_MAX_REPEATS:]:
-        repeat = _with_monitor(incident, claims[target], monitors.get(target))
-        repeats[source].append(_finish_finding(incident, with_impact(incident, with_changes(incident, repeat))))
+        repeat = _with_monitor(data, claims[target], monitors.get(target))
+        repeats[source].append(_finish_finding(data, with_impact(data, with_changes(data, repeat))))
     return [
         finding._replace(claim=finding.claim._replace(repeats=tuple(repeats[number])))
         for number, finding in findings.items()
     ]
 
 
-def _causes_on_other_nodes(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:
+def _causes_on_other_nodes(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Part]:
     """Yield the different faults that keep the first finding's resource down on other nodes."""
     first, nodes = findings[0], {findings[0].node}
     if not first.resource or not first.claim.faulty:
         return
     for other in findings[1:]:
         is_other_fault = other.resource == first.resource and other.claim.faulty not in (None, first.claim.faulty)
-        if (
-            is_other_fault
-            and other.node not in nodes
-            and not other.claim.over_us
-            and is_down_now(incident, first.resource)
-        ):
+        if is_other_fault and other.node not in nodes and not other.claim.over_us and is_down_now(data, first.resource):
             nodes.add(other.node)
             sentence = Phrase("There is a second cause: {why}.", why=other.title)
             yield Part(Aspect.CAUSE, sentence, other.evidence[:1])
 
 
-def _unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:
+def _unexplained_errors(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Part]:
     """Yield pasted error lines that no finding quotes. The cause is often in a message that no rule recognizes."""
     first = findings[0]
     quoted = {
@@ -112,7 +107,7 @@ def _unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Iter
     mentioned = [first.title, first.cause, *(part.sentence for part in first.parts)]
     min_clarity = Clarity.REASON if first.symptom and first.confidence != CAUSE_UNKNOWN else Clarity.TROUBLE
     resource, node = (base_name(first.resource), first.node) if first.resource else (NO_RESOURCE, None)
-    for line in leads_of(incident, Trouble(TroubleKind.MESSAGE, resource, node)):
+    for line in leads_of(data, Trouble(TroubleKind.MESSAGE, resource, node)):
         is_new = line.source not in quoted and not is_mentioned(line.words, *mentioned)
         is_clear, min_clarity = (
             line.clarity >= min_clarity and _ERROR_WORDS.search(f"{line.speaker} {line.text}"),
@@ -120,20 +115,20 @@ def _unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Iter
         )
         mentioned.append(line.words)
         if is_new and is_clear:
-            yield also_relevant(line.speaker, line.words, quotes(incident, [line.source]))
+            yield also_relevant(line.speaker, line.words, quotes(data, [line.source]))
 
 
 def _add_once(
-    incident: Incident, findings: list[Finding], addition: Callable[[Incident, Finding], Finding | None]
+    data: ClusterData, findings: list[Finding], addition: Callable[[ClusterData, Finding], Finding | None]
 ) -> None:
     """Apply a cluster-wide addition to the first finding that accepts it."""
     for index, finding in enumerate(findings):
-        if (extended := addition(incident, finding)) is not None:
+        if (extended := addition(data, finding)) is not None:
             findings[index] = extended
             return
 
 
-def _finish_finding(incident: Incident, finding: Finding) -> Finding:
+def _finish_finding(data: ClusterData, finding: Finding) -> Finding:
     """Assemble a finding's explanation, remove duplicate evidence, and adapt its commands to the cluster."""
     distinct: list[Part] = []
     for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
@@ -148,22 +143,22 @@ def _finish_finding(incident: Incident, finding: Finding) -> Finding:
         ),
         parts=parts,
         evidence=tuple(dict.fromkeys((*finding.evidence, *(line for part in parts for line in part.proof)))),
-        remedy=for_this_cluster(incident, finding.remedy),
-        verify=for_this_cluster(incident, finding.verify),
+        remedy=for_this_cluster(data, finding.remedy),
+        verify=for_this_cluster(data, finding.verify),
     )
 
 
-def _with_monitor(incident: Incident, start: Finding, monitor: Finding | None) -> Finding:
+def _with_monitor(data: ClusterData, start: Finding, monitor: Finding | None) -> Finding:
     """Add to a failed start the failed monitor that made the cluster restart the resource."""
     if monitor is None or monitor.time is None or not monitor.claim.facts:
         return start
-    failed = fact_with_id(incident, monitor.claim.facts[0])
-    sentence = Phrase("{failure}, for the same reason.", failure=describe_start(incident, [failed]).text)
+    failed = fact_with_id(data, monitor.claim.facts[0])
+    sentence = Phrase("{failure}, for the same reason.", failure=describe_start(data, [failed]).text)
     part = Part(Aspect.IMPACT, sentence, monitor.evidence, facts=(failed.id,))
     return with_explained_facts(start, [failed])._replace(time=monitor.time, parts=(part, *start.parts))
 
 
-def _with_cause(incident: Incident, effect: Finding, rule: Rule, cause: Finding, index: int) -> Finding:
+def _with_cause(data: ClusterData, effect: Finding, rule: Rule, cause: Finding, index: int) -> Finding:
     """Add a cause to a finding that does not quote it yet.
 
     A finding that only reports a state also takes the cause's remedy.
@@ -175,7 +170,7 @@ def _with_cause(incident: Incident, effect: Finding, rule: Rule, cause: Finding,
     sentence = Phrase("Most likely cause: {why}.", why=cause.title)
     if rule.follows_fencing:  # it has a cause of its own, and both need their steps
         if cause.claim.is_cause_unknown and any(
-            fact_with_id(incident, fact_id).kind is FactKind.FENCED for fact_id in cause.claim.facts
+            fact_with_id(data, fact_id).kind is FactKind.FENCED for fact_id in cause.claim.facts
         ):
             return effect
         sentence = Phrase("Most likely reason for the fencing: {why}.", why=cause.title)
@@ -189,11 +184,11 @@ def _with_cause(incident: Incident, effect: Finding, rule: Rule, cause: Finding,
     )
 
 
-def _with_card_fault(incident: Incident, finding: Finding) -> Finding | None:
+def _with_card_fault(data: ClusterData, finding: Finding) -> Finding | None:
     """Add a network card fault from a pasted excerpt to a finding about lost nodes or quorum; None if not applicable."""
     topic = finding.claim.topic
-    concerns_network = topic in _NETWORK_TOPICS or (topic == Topic.HELD_BACK and is_blocked_by_lost_quorum(incident))
-    card = pasted_card_fault(incident) if concerns_network else None
+    concerns_network = topic in _NETWORK_TOPICS or (topic == Topic.HELD_BACK and is_blocked_by_lost_quorum(data))
+    card = pasted_card_fault(data) if concerns_network else None
     if card is None:
         return None
     if card.lines[0] in finding.evidence:
@@ -205,11 +200,11 @@ def _with_card_fault(incident: Incident, finding: Finding) -> Finding | None:
     return finding._replace(parts=parts, remedy=(*finding.remedy, *card.remedy))
 
 
-def _with_fence_race(incident: Incident, finding: Finding) -> Finding | None:
+def _with_fence_race(data: ClusterData, finding: Finding) -> Finding | None:
     """Add a warning to a network finding if two nodes decided to fence each other and the result is unknown."""
-    if finding.claim.topic != Topic.NETWORK or fencings(incident):
+    if finding.claim.topic != Topic.NETWORK or fencings(data):
         return None
-    planned = {(event.writer, event.node): event for event in events_of(incident, "fencing-scheduled")}
+    planned = {(event.writer, event.node): event for event in events_of(data, "fencing-scheduled")}
     rivals = [node for writer, node in planned if node and node != writer and (node, writer) in planned]
     sentence = Phrase(
         "{nodes} decided to fence each other. In such a fence race both can be powered off, unless one has a delay.",
@@ -217,40 +212,40 @@ def _with_fence_race(incident: Incident, finding: Finding) -> Finding | None:
     )
     parts = [Part(Aspect.MEANING, sentence)] if rivals else []
     return finding._replace(
-        parts=(*finding.parts, *parts), evidence=(*finding.evidence, *quotes(incident, planned.values()))
+        parts=(*finding.parts, *parts), evidence=(*finding.evidence, *quotes(data, planned.values()))
     )
 
 
-def _with_lost_quorum(incident: Incident, finding: Finding) -> Finding | None:
+def _with_lost_quorum(data: ClusterData, finding: Finding) -> Finding | None:
     """Add the loss of quorum to a finding about absent nodes; None if not applicable."""
     if finding.claim.includes_quorum:
         return finding
-    if finding.claim.topic not in _NETWORK_TOPICS or not is_blocked_by_lost_quorum(incident):
+    if finding.claim.topic not in _NETWORK_TOPICS or not is_blocked_by_lost_quorum(data):
         return None
-    return with_explained_facts(finding, (fact for fact in facts_of(incident, FactKind.NO_QUORUM) if fact.lasts))
+    return with_explained_facts(finding, (fact for fact in facts_of(data, FactKind.NO_QUORUM) if fact.lasts))
 
 
-def with_misspelt_node(incident: Incident, finding: Finding) -> Finding:
+def with_misspelt_node(data: ClusterData, finding: Finding) -> Finding:
     """Add a constraint with a misspelt node to a finding about held-back resources, with its correction as the first step."""
-    if finding.claim.topic != Topic.HELD_BACK or not has_node_list(incident):
+    if finding.claim.topic != Topic.HELD_BACK or not has_node_list(data):
         return finding
     names = {name for name in (finding.resource, *finding.claim.resources) if name}
-    names |= {parent.id for name in names for parent in parents_of(incident, name)}
-    configuration = next(configurations(incident), None)
+    names |= {parent.id for name in names for parent in parents_of(data, name)}
+    configuration = next(configurations(data), None)
     if not configuration:
         return finding
     for constraint in configuration.constraints:
         is_preference = constraint.kind == "location" and not (constraint.score or "-").startswith("-")
         if not is_preference or constraint.node is None or names.isdisjoint(constraint.resources):
             continue
-        if len(similar := similar_names(constraint.node, known_nodes(incident))) == 1:
+        if len(similar := similar_names(constraint.node, known_nodes(data))) == 1:
             words = {"constraint": constraint.id or constraint.text, "name": constraint.node, "node": similar[0]}
             sentence = Phrase(
                 "The constraint {constraint} names {name}, which is not a node of this cluster: most likely a typo for"
                 " {node}.",
                 **words,
             )
-            part = Part(Aspect.CAUSE, sentence, quotes(incident, [constraint.source]))
+            part = Part(Aspect.CAUSE, sentence, quotes(data, [constraint.source]))
             step = Phrase("In the constraint {constraint}, replace {name} with {node}.", **words)
             return finding._replace(parts=(part, *finding.parts), remedy=(step, *finding.remedy))
     return finding

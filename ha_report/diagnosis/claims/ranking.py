@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from enum import IntEnum
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, cluster_events
 from ha_report.cluster.model.core import base_name
@@ -71,45 +71,43 @@ class Rank(NamedTuple):
     time_us: int  # the earliest is most likely the cause of the others
 
 
-def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[str, Rule]) -> dict[int, Rank]:
+def ranks_of(data: ClusterData, claims: Mapping[int, Finding], rules: Mapping[str, Rule]) -> dict[int, Rank]:
     """Return the rank of each claim, in the order of the ranks."""
-    begins = sorted(disruption.span[0] for disruption in disruptions_of(incident))
+    begins = sorted(disruption.span[0] for disruption in disruptions_of(data))
     later_incident_counts = {
         id(finding): len(begins) - bisect_right(begins, disruption.span[1])
         for finding in claims.values()
-        for disruption in disruptions_about(incident, finding)
+        for disruption in disruptions_about(data, finding)
         if finding.severity == "error"
     }
     latest = max(
         (finding.time for finding in claims.values() if finding.time and finding.severity == "error"), default=None
     )
-    restarted = _likely_restarted_resources(incident)
+    restarted = _likely_restarted_resources(data)
     held_back = {
         name
         for finding in claims.values()
         if finding.claim.topic == Topic.HELD_BACK and finding.severity == "error"
         for name in finding.claim.resources
     }
-    ranks, all_failures = {}, failures(incident)
-    for (number, finding), failure_numbers in zip(
-        claims.items(), failures_of_each(incident, claims.values()), strict=True
-    ):
+    ranks, all_failures = {}, failures(data)
+    for (number, finding), failure_numbers in zip(claims.items(), failures_of_each(data, claims.values()), strict=True):
         rule = rules[finding.rule]
-        outage = _outage_relevance(incident, finding, rule, restarted, held_back)
+        outage = _outage_relevance(data, finding, rule, restarted, held_back)
         if (
             finding.resource
             and failure_numbers
-            and all(is_cleaned_up(incident, all_failures[index]) for index in failure_numbers)
+            and all(is_cleaned_up(data, all_failures[index]) for index in failure_numbers)
         ):
             outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
-        is_old = is_outdated(incident, finding) or _is_stale_monitor_failure(incident, finding, latest)
+        is_old = is_outdated(data, finding) or _is_stale_monitor_failure(data, finding, latest)
         ranks[number] = Rank(
-            urgency=_urgency(incident, finding, rule, outage, is_old=is_old),
+            urgency=_urgency(data, finding, rule, outage, is_old=is_old),
             is_advice=finding.claim.depth == Depth.ADVICE,
-            severity=SEVERITIES.index(_severity(incident, finding)),
-            spares_services=not _explains_outage(incident, finding),
+            severity=SEVERITIES.index(_severity(data, finding)),
+            spares_services=not _explains_outage(data, finding),
             outage=outage,
-            spared_nodes=outage > OutageRelevance.NONE and not involves_node_loss(incident, finding),
+            spared_nodes=outage > OutageRelevance.NONE and not involves_node_loss(data, finding),
             later_incidents=later_incident_counts.get(id(finding), 0) if outage > OutageRelevance.NONE else 0,
             confidence=finding_rank(finding.confidence),
             time_us=microseconds(finding.time) if finding.time else END_OF_TIME,
@@ -117,13 +115,13 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
     return dict(sorted(ranks.items(), key=lambda entry: entry[1]))
 
 
-def _explains_outage(incident: Incident, finding: Finding) -> bool:
-    return any(is_down_now(incident, name) for name in finding.claim.outages)
+def _explains_outage(data: ClusterData, finding: Finding) -> bool:
+    return any(is_down_now(data, name) for name in finding.claim.outages)
 
 
-def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: OutageRelevance, *, is_old: bool) -> Urgency:
+def _urgency(data: ClusterData, finding: Finding, rule: Rule, outage: OutageRelevance, *, is_old: bool) -> Urgency:
     claim, is_warning = finding.claim, finding.severity == "warning"
-    explains_outage = _explains_outage(incident, finding)
+    explains_outage = _explains_outage(data, finding)
     if is_old and not explains_outage:
         return Urgency.OUTDATED
     if finding.severity == "error":
@@ -134,8 +132,8 @@ def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: OutageRel
         return Urgency.NONE
     if claim.lacks_redundancy:
         return Urgency.NODE_OR_QUORUM_IS_LOST
-    is_node_down = finding.node is not None and is_node_up(incident, finding.node) is False
-    lacks_quorum = claim.includes_quorum and bool(incident.snapshots) and is_blocked_by_lost_quorum(incident)
+    is_node_down = finding.node is not None and is_node_up(data, finding.node) is False
+    lacks_quorum = claim.includes_quorum and bool(data.snapshots) and is_blocked_by_lost_quorum(data)
     if is_warning and ((is_node_down and rule.until_node_returns and claim.depth < Depth.STATE) or lacks_quorum):
         return Urgency.NODE_OR_QUORUM_IS_LOST
     if explains_outage:
@@ -145,15 +143,15 @@ def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: OutageRel
     return Urgency.NONE
 
 
-def _severity(incident: Incident, finding: Finding) -> str:
+def _severity(data: ClusterData, finding: Finding) -> str:
     """Return the severity used for ranking. An unrecognized error counts as a notice if the cluster kept working."""
-    if finding.claim.depth == Depth.QUOTATION and cluster_recovered_after_finding(incident, finding):
+    if finding.claim.depth == Depth.QUOTATION and cluster_recovered_after_finding(data, finding):
         return "notice"
     return finding.severity
 
 
 def _outage_relevance(
-    incident: Incident, finding: Finding, rule: Rule, restarted: Collection[str], held_back: Collection[str]
+    data: ClusterData, finding: Finding, rule: Rule, restarted: Collection[str], held_back: Collection[str]
 ) -> OutageRelevance:
     """Classify a claim's effect on services.
 
@@ -163,57 +161,53 @@ def _outage_relevance(
         return OutageRelevance.NONE
     if finding.claim.over_us is not None:
         return OutageRelevance.OVER
-    name = "" if _is_failed_fencing(incident, finding) else base_name(finding.resource or "")
-    node_is_up = is_node_up(incident, finding.node) if rule.until_node_returns and finding.node else None
-    impaired = affected_resources(incident, finding).union(finding.claim.outages) & unintended_outages(incident)
+    name = "" if _is_failed_fencing(data, finding) else base_name(finding.resource or "")
+    node_is_up = is_node_up(data, finding.node) if rule.until_node_returns and finding.node else None
+    impaired = affected_resources(data, finding).union(finding.claim.outages) & unintended_outages(data)
     has_untried_starts = (
-        finding.claim.topic == Topic.LOST_NODE
-        and impaired
-        and not impaired <= _resources_down_after_failed_start(incident)
+        finding.claim.topic == Topic.LOST_NODE and impaired and not impaired <= _resources_down_after_failed_start(data)
     )
     is_node_back = not name and node_is_up and not has_untried_starts
-    has_recovered = is_superseded(incident, name, microseconds(finding.time)) if name and finding.time else is_node_back
+    has_recovered = is_superseded(data, name, microseconds(finding.time)) if name and finding.time else is_node_back
     if has_recovered and not (finding.claim.topic == Topic.HELD_BACK and finding.claim.outages):
         return OutageRelevance.OVER
     if impaired and name not in restarted:
         is_held_anyway = name in held_back and finding.claim.topic != Topic.HELD_BACK
         # The cluster does not wait for a node that is known to be down, but it may still be recovering from its loss.
-        is_recovering = any(start.base_resource in impaired for start, _ in starts_under_way(incident))
+        is_recovering = any(start.base_resource in impaired for start, _ in starts_under_way(data))
         is_sure_cause = (
-            (node_is_up is not False or is_recovering)
-            and not is_held_anyway
-            and not may_all_be_recovered(incident, name)
+            (node_is_up is not False or is_recovering) and not is_held_anyway and not may_all_be_recovered(data, name)
         )
-        if is_sure_cause and impaired & down_resources(incident):
+        if is_sure_cause and impaired & down_resources(data):
             return OutageRelevance.KEEPS_ONE_DOWN
         return OutageRelevance.MAY_KEEP_ONE_DOWN
-    location = resource_location(incident, name)
+    location = resource_location(data, name)
     if impaired or not location.running or finding.node in location.possibly:
         return OutageRelevance.NONE
-    is_missing = name in multi_node_resources(incident) and finding.node in location.stopped
+    is_missing = name in multi_node_resources(data) and finding.node in location.stopped
     return OutageRelevance.INSTANCE_IS_MISSING if is_missing else OutageRelevance.OVER
 
 
-def _is_failed_fencing(incident: Incident, finding: Finding) -> bool:
+def _is_failed_fencing(data: ClusterData, finding: Finding) -> bool:
     """Say whether a claim is about a failed fencing.
 
     For its rank, it is irrelevant whether the fence device is running.
     """
-    return any(fact_with_id(incident, fact_id).kind is FactKind.FENCING_FAILED for fact_id in finding.claim.facts[:1])
+    return any(fact_with_id(data, fact_id).kind is FactKind.FENCING_FAILED for fact_id in finding.claim.facts[:1])
 
 
-@per_incident
-def _resources_down_after_failed_start(incident: Incident) -> set[str]:
+@per_cluster
+def _resources_down_after_failed_start(data: ClusterData) -> set[str]:
     """Return the resources that a failed start keeps down, with those that wait for them."""
     names = {
         failure.resource
-        for failure in failures(incident)
-        if failure.operation == "start" and not is_cleaned_up(incident, failure)
+        for failure in failures(data)
+        if failure.operation == "start" and not is_cleaned_up(data, failure)
     }
-    return names | {waiting.dependent for name in names for waiting in waiting_for(incident, name)}
+    return names | {waiting.dependent for name in names for waiting in waiting_for(data, name)}
 
 
-def _is_stale_monitor_failure(incident: Incident, finding: Finding, latest: datetime | None) -> bool:
+def _is_stale_monitor_failure(data: ClusterData, finding: Finding, latest: datetime | None) -> bool:
     """Say whether a claim is a stale monitor failure: days before the latest error, of a resource that no status shows."""
     if (
         finding.resource is None
@@ -223,18 +217,18 @@ def _is_stale_monitor_failure(incident: Incident, finding: Finding, latest: date
     ):
         return False
     name = base_name(finding.resource)
-    is_in_status = name in _resources_in_status(incident)
-    return not is_in_status and all(failure.operation == "monitor" for failure in failures_of_resource(incident, name))
+    is_in_status = name in _resources_in_status(data)
+    return not is_in_status and all(failure.operation == "monitor" for failure in failures_of_resource(data, name))
 
 
-@per_incident
-def _resources_in_status(incident: Incident) -> set[str]:
-    return {base_name(state.id) for state in incident.resources}
+@per_cluster
+def _resources_in_status(data: ClusterData) -> set[str]:
+    return {base_name(state.id) for state in data.resources}
 
 
-def _likely_restarted_resources(incident: Incident) -> frozenset[str]:
+def _likely_restarted_resources(data: ClusterData) -> frozenset[str]:
     """Return the resources with only monitor failures, if the input is just a failure list that also has worse failures."""
-    lasting = {failure.resource for failure in failures(incident) if failure.operation in ("start", "stop", "promote")}
-    if not lasting or any(snapshot.resources for snapshot in incident.snapshots) or cluster_events(incident):
+    lasting = {failure.resource for failure in failures(data) if failure.operation in ("start", "stop", "promote")}
+    if not lasting or any(snapshot.resources for snapshot in data.snapshots) or cluster_events(data):
         return frozenset()
-    return frozenset(failure.resource for failure in failures(incident) if not failure.is_probe) - lasting
+    return frozenset(failure.resource for failure in failures(data) if not failure.is_probe) - lasting

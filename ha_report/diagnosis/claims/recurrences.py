@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 
-from ha_report.cluster.cluster_data import ALL_TIMES, Incident
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.operations.repeats import are_apart
@@ -24,29 +24,29 @@ from ha_report.wording.phrases import listed
 MergedClaim = tuple[Finding, list[Edge]]  # the merged claim, and an edge to each claim that it replaces
 
 
-def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[MergedClaim]:
+def recurrences(data: ClusterData, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[MergedClaim]:
     """Yield a merged claim for each fault with several claims.
 
     The latest is kept, since it reflects the current state.
     """
-    all_failures = failures(incident)
+    all_failures = failures(data)
     failed: dict[int, list[Failure]] = {number: [] for number in claims}
-    for (number, finding), indexes in zip(claims.items(), failures_of_each(incident, claims.values()), strict=True):
+    for (number, finding), indexes in zip(claims.items(), failures_of_each(data, claims.values()), strict=True):
         if finding.resource and finding.time:
             failed[number] = [all_failures[index] for index in sorted(indexes)]
     groups: dict[Hashable, list[int]] = defaultdict(list)
     for number in sorted(claims, key=lambda number: _sort_key(claims[number], number)):
-        fault = _fault_key(incident, claims[number], failed[number], rules[claims[number].rule])
-        is_asked = incident.asked == ALL_TIMES or is_asked_for(incident, claims[number])
+        fault = _fault_key(data, claims[number], failed[number], rules[claims[number].rule])
+        is_asked = data.asked == ALL_TIMES or is_asked_for(data, claims[number])
         group = groups[fault, is_asked] if fault else []
-        if not _is_kept_separate(incident, claims, failed, group, number):
+        if not _is_kept_separate(data, claims, failed, group, number):
             group.append(number)
     for *earlier, latest in groups.values():
         if earlier:
             merged = _merge_claims(claims[latest], [claims[number] for number in earlier])
             merged_failures = [failure for number in (*earlier, latest) for failure in failed[number]]
             yield (
-                _with_cleanups(incident, merged, merged_failures),
+                _with_cleanups(data, merged, merged_failures),
                 [Edge(latest, Relation.RECURS, number) for number in earlier],
             )
 
@@ -59,19 +59,19 @@ def _sort_key(finding: Finding, number: int) -> tuple[int, int]:
 
 
 def _is_kept_separate(
-    incident: Incident, claims: Claims, failed: Mapping[int, Sequence[Failure]], group: Sequence[int], number: int
+    data: ClusterData, claims: Claims, failed: Mapping[int, Sequence[Failure]], group: Sequence[int], number: int
 ) -> bool:
     """Say whether the rule deliberately kept a claim separate from the claims in `group`.
 
     Rules already merge a node's identical messages, and the identical failures of one incident.
     """
     if group and failed[number]:
-        return not are_apart(incident, failed[group[-1]][0].first, failed[number][0].first)
+        return not are_apart(data, failed[group[-1]][0].first, failed[number][0].first)
     finding = claims[number]
     return finding.claim.topic is Topic.MESSAGE and any(claims[other].node == finding.node for other in group)
 
 
-def _fault_key(incident: Incident, finding: Finding, failed: Sequence[Failure], rule: Rule) -> Hashable | None:
+def _fault_key(data: ClusterData, finding: Finding, failed: Sequence[Failure], rule: Rule) -> Hashable | None:
     """Return a key shared by all claims about the same fault, or None if the claim cannot recur."""
     subject = finding.rule, finding.severity, finding.resource, finding.symptom, finding.claim.faulty
     if failed:
@@ -84,7 +84,7 @@ def _fault_key(incident: Incident, finding: Finding, failed: Sequence[Failure], 
         return None
     if not finding.claim.facts:
         return subject, lasts, finding.node, message
-    fact = fact_with_id(incident, finding.claim.facts[0])
+    fact = fact_with_id(data, finding.claim.facts[0])
     return subject, lasts, finding.node, fact.kind, fact.how, fact.detail, fact.sides
 
 
@@ -111,11 +111,11 @@ def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
     )
 
 
-def _with_cleanups(incident: Incident, finding: Finding, merged_failures: Sequence[Failure]) -> Finding:
+def _with_cleanups(data: ClusterData, finding: Finding, merged_failures: Sequence[Failure]) -> Finding:
     """Return a claim with the clean-ups that its earlier failures still need."""
     if CLEAN_UP not in finding.remedy:
         return finding
     resource_failures = (failure for failure in merged_failures if failure.resource == merged_failures[-1].resource)
-    missing = (command for command in cleanup_commands(incident, resource_failures) if command not in finding.remedy)
+    missing = (command for command in cleanup_commands(data, resource_failures) if command not in finding.remedy)
     index = finding.remedy.index(CLEAN_UP) + 1
     return finding._replace(remedy=(*finding.remedy[:index], *missing, *finding.remedy[index:]))

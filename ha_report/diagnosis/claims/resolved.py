@@ -1,6 +1,6 @@
 """Marks claims as ended or harmless, based on the state at the end of the files."""
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import stack_facts
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
@@ -18,42 +18,42 @@ from ha_report.results.finding import Aspect, Depth, Finding, Topic
 from ha_report.translation import Phrase
 
 
-def as_notice_if_harmless(incident: Incident, finding: Finding) -> Finding:
+def as_notice_if_harmless(data: ClusterData, finding: Finding) -> Finding:
     """Downgrade a claim to a notice if no service was interrupted."""
-    if _is_repaired_probe(incident, finding):
+    if _is_repaired_probe(data, finding):
         return finding._replace(severity="notice", claim=finding.claim._replace(topic=Topic.OLD_RECORD))
-    if _is_noise(incident, finding):
+    if _is_noise(data, finding):
         return finding._replace(severity="notice", claim=finding.claim._replace(depth=Depth.ADVICE))
     return finding
 
 
-def with_recovery_time(incident: Incident, finding: Finding) -> Finding:
+def with_recovery_time(data: ClusterData, finding: Finding) -> Finding:
     """Set a claim's end time if the lost quorum vote, ticket or remote connection has been restored."""
     if finding.claim.topic != Topic.MESSAGE or finding.claim.over_us:
         return finding
     problems = (
         problem
-        for problem in daemon_problems(incident)
+        for problem in daemon_problems(data)
         if (problem.symptom.id, problem.node) == (finding.symptom, finding.node)
     )
     ends = []
     for problem in problems:
-        end_us = _recovery_us(incident, problem)
+        end_us = _recovery_us(data, problem)
         if not end_us:
             return finding
         ends.append(end_us)
     return finding._replace(claim=finding.claim._replace(over_us=max(ends, default=None)))
 
 
-def without_needless_repair(incident: Incident, finding: Finding) -> Finding:
+def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
     """Drop the steps for a fault that is gone, because the operation that failed has since worked on the same node."""
-    facts = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts]
+    facts = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
     if not facts or any(fact.kind is not FactKind.FAILED or fact.how == "timed out" for fact in facts):
         return finding
     if finding.claim.over_us and all(fact.detail in ("start", "probe") for fact in facts):
         return finding._replace(remedy=(), workaround=(), verify=())
-    if all(_is_lapse_of_fence_device(incident, fact) for fact in facts):
-        has_failed_once = len(facts_of_resource(incident, str(facts[0].resource), FactKind.FAILED)) == 1
+    if all(_is_lapse_of_fence_device(data, fact) for fact in facts):
+        has_failed_once = len(facts_of_resource(data, str(facts[0].resource), FactKind.FAILED)) == 1
         if has_failed_once and facts[0].occurrences == 1 and finding.remedy[:1] == (CLEAN_UP,):
             finding = finding._replace(remedy=(CLEAN_UP_ONLY, *finding.remedy[1:]))
         return finding._replace(
@@ -63,53 +63,51 @@ def without_needless_repair(incident: Incident, finding: Finding) -> Finding:
     return finding
 
 
-def _is_lapse_of_fence_device(incident: Incident, failed: Fact) -> bool:
+def _is_lapse_of_fence_device(data: ClusterData, failed: Fact) -> bool:
     """Say whether a fence device started right after its monitor had failed.  Its start runs the same check."""
     name, failed_us = str(failed.resource), failed.span[1]
-    if failed.detail != "monitor" or not failures_of_resource(incident, name)[0].is_fence_device:
+    if failed.detail != "monitor" or not failures_of_resource(data, name)[0].is_fence_device:
         return False
-    start = next_start(incident, name, failed.node, failed_us)
+    start = next_start(data, name, failed.node, failed_us)
     return bool(start and start.begin_us and start.begin_us - failed_us <= SETTLED)
 
 
-def _is_repaired_probe(incident: Incident, finding: Finding) -> bool:
+def _is_repaired_probe(data: ClusterData, finding: Finding) -> bool:
     """Say whether only probes failed, before the resource first ran, as when an agent is installed late."""
     if not (finding.claim.over_us and finding.resource):
         return False
     name = base_name(finding.resource)
-    resource_failures = failures_of_resource(incident, name)
+    resource_failures = failures_of_resource(data, name)
     if not resource_failures or not all(failure.is_probe for failure in resource_failures):
         return False
-    runs = facts_of_resource(incident, name, FactKind.RAN)
+    runs = facts_of_resource(data, name, FactKind.RAN)
     ran_us = runs[0].begin.earliest_us if runs else None
     if not ran_us:
         return False
     return not any(is_same_or_later(failure.time_us, ran_us) for failure in resource_failures)
 
 
-def _is_noise(incident: Incident, finding: Finding) -> bool:
+def _is_noise(data: ClusterData, finding: Finding) -> bool:
     """Say whether a claim only quotes unrecognized messages from the bundle of a healthy cluster."""
-    if finding.claim.depth != Depth.QUOTATION or any(not failure.is_probe for failure in failures(incident)):
+    if finding.claim.depth != Depth.QUOTATION or any(not failure.is_probe for failure in failures(data)):
         return False
-    if not all(line.file in incident.gathered for line in finding.evidence):
+    if not all(line.file in data.gathered for line in finding.evidence):
         return False
-    state = present_state(incident)
-    has_recovered = bool(state.stopped_as_configured) or cluster_recovered_after_finding(incident, finding)
+    state = present_state(data)
+    has_recovered = bool(state.stopped_as_configured) or cluster_recovered_after_finding(data, finding)
     return state.has_status and not state.has_trouble and has_recovered
 
 
-def _recovery_us(incident: Incident, problem: DaemonProblem) -> int | None:
+def _recovery_us(data: ClusterData, problem: DaemonProblem) -> int | None:
     """Return the time by which the quorum device's vote, the ticket or the remote connection was restored."""
-    if problem.last_us is None or problem.events[-1].file not in incident.gathered:
+    if problem.last_us is None or problem.events[-1].file not in data.gathered:
         return None
     if "corosync-qdevice" in problem.symptom.programs and problem.symptom.needs_network:
-        votes = [facts.device_votes for facts in stack_facts(incident) if facts.device_votes is not None]
-        return incident.window_us[1] if votes and all(votes) else None
+        votes = [facts.device_votes for facts in stack_facts(data) if facts.device_votes is not None]
+        return data.window_us[1] if votes and all(votes) else None
     if "boothd" in problem.symptom.programs:
-        facts = [
-            fact for fact in facts_of(incident, FactKind.TICKET) if problem.names.get("ticket") in (None, fact.detail)
-        ]
+        facts = [fact for fact in facts_of(data, FactKind.TICKET) if problem.names.get("ticket") in (None, fact.detail)]
     else:
-        remote = remote_node_of(incident, problem)
-        facts = facts_of_resource(incident, remote, FactKind.RAN) if remote else []
+        remote = remote_node_of(data, problem)
+        facts = facts_of_resource(data, remote, FactKind.RAN) if remote else []
     return next((fact.begin.latest_us for fact in facts if fact.span[0] > problem.last_us), None)

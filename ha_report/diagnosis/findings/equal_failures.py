@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Hashable, Iterable
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS, between, time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
@@ -16,16 +16,16 @@ from ha_report.results.finding import Finding
 MAX_SHORT_SERIES = 5  # shorter series are investigated in full, since one message can have several causes
 
 
-@per_incident
-def series_ends_by_failure(incident: Incident) -> dict[Failure, tuple[Failure, Failure]]:
+@per_cluster
+def series_ends_by_failure(data: ClusterData) -> dict[Failure, tuple[Failure, Failure]]:
     """Map each failure in the middle of a long series to the first and the latest failure of that series."""
-    timed = (failure for failure in failures(incident) if failure.time_us is not None)
+    timed = (failure for failure in failures(data) if failure.time_us is not None)
     return {
         failure: (equal[0], equal[-1])
         for same_result in _long_series(
-            timed, lambda failure: (_result_key(failure), incident.asked.holds(failure.time_us))
+            timed, lambda failure: (_result_key(failure), data.asked.holds(failure.time_us))
         )
-        for equal in _long_series(same_result, lambda failure: _messages(incident, failure))
+        for equal in _long_series(same_result, lambda failure: _messages(data, failure))
         for failure in equal[1:-1]
     }
 
@@ -54,17 +54,17 @@ def _result_key(failure: Failure) -> Hashable:
     return failure.resource, failure.node, failure.operation, failure.first.interval_ms, failure.rc, failure.timed_out
 
 
-def _messages(incident: Incident, failure: Failure) -> frozenset[str]:
+def _messages(data: ClusterData, failure: Failure) -> frozenset[str]:
     """Return the normalized messages of the agent, the kernel and systemd during a failure."""
-    period = period_of(incident, failure)
-    system_events = between(_system_events(incident, failure.node), *period) if period else ()
-    agent_messages = map(agent_message, lines_of_agent(incident, failure))
+    period = period_of(data, failure)
+    system_events = between(_system_events(data, failure.node), *period) if period else ()
+    agent_messages = map(agent_message, lines_of_agent(data, failure))
     return frozenset(
         map(without_varying_numbers, (failure.reason, *agent_messages, *(event.text for event in system_events)))
     )
 
 
-@per_incident
-def _system_events(incident: Incident, node: str | None) -> list[Event]:
-    events = [event for event in incident.event_rows if event.program in SYSTEM_PROGRAMS and event.writer == node]
+@per_cluster
+def _system_events(data: ClusterData, node: str | None) -> list[Event]:
+    events = [event for event in data.event_rows if event.program in SYSTEM_PROGRAMS and event.writer == node]
     return sorted(events, key=time_or_end)

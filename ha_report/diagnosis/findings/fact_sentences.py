@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.fence_devices import resources_awaiting_fencing
 from ha_report.facts.model import Fact
@@ -16,17 +16,17 @@ _MAX_TITLE_LENGTH_WITH_TIME = (
 )
 
 
-def headline(incident: Incident, fact: Fact, cause: str | None = None) -> Phrase:
+def headline(data: ClusterData, fact: Fact, cause: str | None = None) -> Phrase:
     """Return a title that states a fact and its cause. The time is omitted if the title would be too long."""
-    title = with_reason(describe_start(incident, [fact]).text, cause)
+    title = with_reason(describe_start(data, [fact]).text, cause)
     if len(title) <= _MAX_TITLE_LENGTH_WITH_TIME:
         return title
-    return with_reason(describe_start(incident, [fact], None).text, cause)
+    return with_reason(describe_start(data, [fact], None).text, cause)
 
 
-def state_headline(incident: Incident, facts: Sequence[Fact], why: str | None = None) -> Phrase:
+def state_headline(data: ClusterData, facts: Sequence[Fact], why: str | None = None) -> Phrase:
     """Return a title without a time for similar facts: in the present tense if they still hold, else in the past."""
-    return with_reason((describe_state(facts, None) or describe_start(incident, facts, None)).text, why)
+    return with_reason((describe_state(facts, None) or describe_start(data, facts, None)).text, why)
 
 
 def with_reason(title: Phrase, cause: str | None) -> Phrase:
@@ -34,11 +34,11 @@ def with_reason(title: Phrase, cause: str | None) -> Phrase:
     return Phrase("{title}: {why}", title=title, why=cause) if cause else title
 
 
-def fact_parts(incident: Incident, facts: Iterable[Fact | None], aspect: Aspect = Aspect.CAUSE) -> list[Part]:
+def fact_parts(data: ClusterData, facts: Iterable[Fact | None], aspect: Aspect = Aspect.CAUSE) -> list[Part]:
     """Return a part for each fact, which says in the past tense that it began or happened."""
-    statements = (describe_start(incident, [fact]) for fact in facts if fact)
+    statements = (describe_start(data, [fact]) for fact in facts if fact)
     return [
-        Part(aspect, statement.sentence, quotes(incident, statement.sources), facts=statement.facts)
+        Part(aspect, statement.sentence, quotes(data, statement.sources), facts=statement.facts)
         for statement in statements
     ]
 
@@ -54,11 +54,11 @@ def ids_of(*facts: Fact | None) -> tuple[str, ...]:
     return tuple(dict.fromkeys(fact.id for fact in facts if fact and fact.id))
 
 
-def awaiting_fencing_part(incident: Incident, node: str) -> Part:
+def awaiting_fencing_part(data: ClusterData, node: str) -> Part:
     """Return the part that says which resources cannot be recovered until a node is fenced."""
     sentence = Phrase(
         "{resources|Its resources} cannot be recovered until {node} is fenced or comes back.",
-        resources=abbreviated_list(resources_awaiting_fencing(incident, node)),
+        resources=abbreviated_list(resources_awaiting_fencing(data, node)),
         node=node,
     )
     return Part(Aspect.MEANING, sentence)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from pathlib import PurePosixPath
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.unit_setup import unit_name
@@ -44,22 +44,22 @@ def rule_cause(draft: Finding) -> Cause:
 
 
 def investigate_draft(
-    incident: Incident, draft: Finding, trouble: Trouble, frame: FindingFrame, symptom_match: FoundSymptom | None = None
+    data: ClusterData, draft: Finding, trouble: Trouble, frame: FindingFrame, symptom_match: FoundSymptom | None = None
 ) -> Finding:
     """Investigate a trouble and complete the rule's draft. `symptom_match` is the symptom that triggered the rule."""
-    decision = decide(incident, trouble, rule_cause(draft), symptom_match)
-    return completed(incident, draft, decision, frame)._replace(title=title_of_trouble(decision, frame))
+    decision = decide(data, trouble, rule_cause(draft), symptom_match)
+    return completed(data, draft, decision, frame)._replace(title=title_of_trouble(decision, frame))
 
 
 def completed(
-    incident: Incident, draft: Finding, decision: Decision, frame: FindingFrame, peers: Sequence[Decision] = ()
+    data: ClusterData, draft: Finding, decision: Decision, frame: FindingFrame, peers: Sequence[Decision] = ()
 ) -> Finding:
     """Complete a rule's draft, except for its title.  `peers` are the decisions on the same trouble on other nodes.
 
     A cause that is not the rule's own replaces the draft's explanation and open questions.
     """
     cause = decision.cause
-    quotations = [*_quotations(incident, decision, peers)]
+    quotations = [*_quotations(data, decision, peers)]
     evidence = [*draft.evidence, *(line for part in quotations for line in part.proof)]
     tested = []
     for other in decision.considered:
@@ -70,10 +70,10 @@ def completed(
     parts, verify = draft.parts, draft.verify
     if not cause.rests_on_rule:
         messages = (peer.row.message.source for peer in peers if peer.row and peer.row.message)
-        evidence += quotes(incident, (*cause.sources, *messages))
+        evidence += quotes(data, (*cause.sources, *messages))
         claim = claim._replace(depth=Depth.CAUSE)
         parts = tuple(part for part in parts if cause.longer_timeout_may_help or part.aspect is not Aspect.OPEN)
-        verify = _verify_steps(incident, draft, decision)
+        verify = _verify_steps(data, draft, decision)
     if cause.kind in (CauseKind.PROBE, CauseKind.MACHINE):
         claim = claim._replace(faulty=cause.culprit)
     symptom = decision.row.symptom if decision.row and cause.kind is not CauseKind.MACHINE else None
@@ -84,15 +84,15 @@ def completed(
     return draft._replace(
         confidence=cause.confidence,
         cause=cause.details,
-        parts=(*quotations, *parts, *_supporting_parts(decision), *_uncollected_files_note(incident, decision)),
+        parts=(*quotations, *parts, *_supporting_parts(decision), *_uncollected_files_note(data, decision)),
         evidence=tuple(evidence),
-        remedy=remedy_for(incident, decision, frame, draft, peers),
+        remedy=remedy_for(data, decision, frame, draft, peers),
         verify=verify,
         claim=claim,
     )
 
 
-def _quotations(incident: Incident, decision: Decision, peers: Sequence[Decision]) -> Iterator[Part]:
+def _quotations(data: ClusterData, decision: Decision, peers: Sequence[Decision]) -> Iterator[Part]:
     """Yield quotations of the programs' messages, the decisive one first, without repeats."""
     trouble, cause, row = decision.trouble, decision.cause, decision.row
     if cause.kind is CauseKind.MACHINE:
@@ -113,10 +113,10 @@ def _quotations(incident: Incident, decision: Decision, peers: Sequence[Decision
         if known_words and is_mentioned(line.words, *known_words):
             continue
         known_words.append(line.words)
-        yield quotation_part(incident, line_trouble, line, sentences.get(line))
+        yield quotation_part(data, line_trouble, line, sentences.get(line))
         if line.hint and line_trouble is trouble:
             yield quotation_part(
-                incident, trouble, line._replace(words=line.hint), Phrase("Its hint: {words}.", words=line.hint)
+                data, trouble, line._replace(words=line.hint), Phrase("Its hint: {words}.", words=line.hint)
             )
 
 
@@ -155,10 +155,10 @@ def _messages_from_other_nodes(
                 yield other.trouble, lead
 
 
-def quotation_part(incident: Incident, trouble: Trouble, line: ProgramMessage, sentence: str | None = None) -> Part:
+def quotation_part(data: ClusterData, trouble: Trouble, line: ProgramMessage, sentence: str | None = None) -> Part:
     """Return the part that quotes a line of a trouble."""
     sources = [line.source] if line.source else trouble.sources
-    words, proof = cite(incident, line.words, sources)
+    words, proof = cite(data, line.words, sources)
     if words != line.words:
         line, sentence = line._replace(words=words), None
     return Part(Aspect.SAID, sentence or _quotation_sentence(trouble, line), proof, _speaker(trouble, line), line.words)
@@ -198,23 +198,23 @@ def _agent_name(trouble: Trouble) -> str | None:
     return None if trouble.agent in (None, UNKNOWN_FENCE_AGENT) else trouble.agent_type
 
 
-def _uncollected_files_note(incident: Incident, decision: Decision) -> Iterator[Part]:
+def _uncollected_files_note(data: ClusterData, decision: Decision) -> Iterator[Part]:
     """Yield a note about protected files that were not collected and might reveal the cause."""
     trouble = decision.trouble
     if decision.fact or decision.cause.basis.names_cause or not trouble.lasts or not trouble.node:
         return
-    files = service_config_files(incident, trouble, only_protected=True)
-    if files and not was_ended_from_outside(incident, trouble):
+    files = service_config_files(data, trouble, only_protected=True)
+    if files and not was_ended_from_outside(data, trouble):
         sentence = Phrase(
             "The bundle lacks the text of {paths}, which only some accounts may read. collect --service-config all gathers it.",
             paths=listed(file.path for file in files),
         )
-        yield Part(Aspect.OPEN, sentence, quotes(incident, (file.source for file in files)))
+        yield Part(Aspect.OPEN, sentence, quotes(data, (file.source for file in files)))
 
 
-def _verify_steps(incident: Incident, draft: Finding, decision: Decision) -> tuple[str, ...]:
+def _verify_steps(data: ClusterData, draft: Finding, decision: Decision) -> tuple[str, ...]:
     """Return the steps that verify the fix."""
     if decision.trouble.kind is TroubleKind.MESSAGE:
         return draft.verify
-    final_checks = (watch(incident),) if decision.trouble.failure else draft.verify
+    final_checks = (watch(data),) if decision.trouble.failure else draft.verify
     return tuple(dict.fromkeys((*decision.cause.verify, *final_checks)))

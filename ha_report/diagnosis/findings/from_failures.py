@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from functools import partial
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.nodes.unit_setup import unit_name
@@ -46,19 +46,19 @@ _AGENT_LINES = 3  # quoted for each failure
 
 
 def related_failures(
-    incident: Incident, is_relevant: Callable[[Failure], bool], *, whole: bool = False
+    data: ClusterData, is_relevant: Callable[[Failure], bool], *, whole: bool = False
 ) -> Iterator[list[Failure]]:
     """Yield the relevant failures, grouped by resource and operation across all nodes.
 
     Each incident starts a new group. With `whole`, a group covers all operations of a resource.
     """
     groups: dict[tuple[str, str], list[list[Failure]]] = {}
-    for failure in failures(incident):
+    for failure in failures(data):
         if not is_relevant(failure):
             continue
         operation = "" if whole else failure.operation
         runs = groups.setdefault((failure.resource, operation), [])
-        if runs and not are_apart(incident, runs[-1][-1].operations[-1], failure.first):
+        if runs and not are_apart(data, runs[-1][-1].operations[-1], failure.first):
             runs[-1].append(failure)
         else:
             runs.append([failure])
@@ -67,7 +67,7 @@ def related_failures(
 
 
 def findings_on(
-    incident: Incident,
+    data: ClusterData,
     failures: list[Failure],
     conclude: partial[Finding],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]] = lambda _failures: (),
@@ -77,15 +77,15 @@ def findings_on(
     `conclude` builds the rule's conclusion for a group of failures; its title is only the clause that says why, or
     how they ended. `consequences_of` returns the failures that the group caused.
     """
-    reusable = _reusable_findings(incident, failures, conclude, consequences_of)
+    reusable = _reusable_findings(data, failures, conclude, consequences_of)
     for group, first in reusable:
-        yield _draft(incident, group, _repeat_finding(incident, group, first), consequences_of(group))
+        yield _draft(data, group, _repeat_finding(data, group, first), consequences_of(group))
     if not reusable:
-        yield from _investigate_failures(incident, failures, conclude, consequences_of)
+        yield from _investigate_failures(data, failures, conclude, consequences_of)
 
 
 def _reusable_findings(
-    incident: Incident,
+    data: ClusterData,
     failures: list[Failure],
     conclude: partial[Finding],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]],
@@ -94,19 +94,19 @@ def _reusable_findings(
 
     The list is empty if the failures must be investigated.
     """
-    if first := _reusable_finding(incident, failures, conclude, consequences_of):
+    if first := _reusable_finding(data, failures, conclude, consequences_of):
         return [(failures, first)]
     pairs = [
         ([failure], first)
         for failure in failures
-        if (first := _reusable_finding(incident, [failure], conclude, consequences_of))
+        if (first := _reusable_finding(data, [failure], conclude, consequences_of))
     ]
     causes = {cause_key(finding) for _, finding in pairs}
     return pairs if len(causes) == len(failures) else []
 
 
 def _reusable_finding(
-    incident: Incident,
+    data: ClusterData,
     failures: list[Failure],
     conclude: partial[Finding],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]],
@@ -115,27 +115,27 @@ def _reusable_finding(
 
     It can if they are in the middle of the series, and the first and the latest failure have the same cause.
     """
-    ends_of = series_ends_by_failure(incident)
+    ends_of = series_ends_by_failure(data)
     if not all(failure in ends_of for failure in failures):
         return None
     ends = tuple(tuple(dict.fromkeys(end)) for end in zip(*(ends_of[failure] for failure in failures), strict=True))
-    cache, key = _series_findings_cache(incident), (conclude.func, *conclude.keywords.items(), ends)
+    cache, key = _series_findings_cache(data), (conclude.func, *conclude.keywords.items(), ends)
     if key not in cache:
         cache[key] = [
-            finding for end in ends for finding in _investigate_failures(incident, [*end], conclude, consequences_of)
+            finding for end in ends for finding in _investigate_failures(data, [*end], conclude, consequences_of)
         ]
     findings = cache[key]
     have_one_cause = len({(finding.confidence, cause_key(finding)) for finding in findings}) == 1
     return findings[0] if have_one_cause and len(findings) == len(ends) else None
 
 
-@per_incident
-def _series_findings_cache(_incident: Incident) -> dict[Hashable, list[Finding]]:
+@per_cluster
+def _series_findings_cache(_data: ClusterData) -> dict[Hashable, list[Finding]]:
     """Return the cache of each rule's findings for the first and the latest failure of a series."""
     return {}
 
 
-def _repeat_finding(incident: Incident, failures: list[Failure], first: Finding) -> Finding:
+def _repeat_finding(data: ClusterData, failures: list[Failure], first: Finding) -> Finding:
     """Return a finding that marks `failures` as repeats of `first`, without investigating them."""
     time_us = microseconds(first.time) if first.time else None
     clause = Phrase(
@@ -148,22 +148,22 @@ def _repeat_finding(incident: Incident, failures: list[Failure], first: Finding)
         severity=first.severity,
         confidence=first.confidence,
         title=failure_title(failures, clause),
-        remedy=_steps_still_needed(incident, failures, cleanup_steps(incident, failures)),
+        remedy=_steps_still_needed(data, failures, cleanup_steps(data, failures)),
         symptom=first.symptom,
-        claim=first.claim._replace(tested=tested, facts=(), over_us=end_of_failures(incident, failures)),
+        claim=first.claim._replace(tested=tested, facts=(), over_us=end_of_failures(data, failures)),
         parts=tuple(Part(part.aspect, "", words=part.words) for part in first.parts if part.words),
     )
 
 
 def _investigate_failures(
-    incident: Incident,
+    data: ClusterData,
     failures: list[Failure],
     conclude: Callable[[list[Failure]], Finding],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]],
 ) -> Iterator[Finding]:
-    draft = _draft(incident, failures, conclude(failures), consequences_of(failures))
+    draft = _draft(data, failures, conclude(failures), consequences_of(failures))
     decisions = [
-        decide(incident, from_failures.trouble_of_failure(incident, failure), rule_cause(draft)) for failure in failures
+        decide(data, from_failures.trouble_of_failure(data, failure), rule_cause(draft)) for failure in failures
     ]
     for group in _group_by_cause(decisions):
         members = {decision.trouble.failure for decision in group}
@@ -171,34 +171,34 @@ def _investigate_failures(
         if group_failures == failures:
             group_draft = draft
         else:
-            group_draft = _draft(incident, group_failures, conclude(group_failures), consequences_of(group_failures))
+            group_draft = _draft(data, group_failures, conclude(group_failures), consequences_of(group_failures))
         best = min(group, key=lambda decision: (precedence_of(decision.cause), rank_of(decision.cause.confidence)))
         if len(failures) > 1:  # the same choice, with steps for all nodes
             nodes = listed(failure.node or Phrase("the node") for failure in group_failures)
-            best = decide(incident, best.trouble, rule_cause(group_draft), nodes=nodes)
-        yield _finding_of(incident, group_failures, group_draft, best, group)
+            best = decide(data, best.trouble, rule_cause(group_draft), nodes=nodes)
+        yield _finding_of(data, group_failures, group_draft, best, group)
 
 
 def _finding_of(
-    incident: Incident, failures: list[Failure], draft: Finding, decision: Decision, peers: list[Decision]
+    data: ClusterData, failures: list[Failure], draft: Finding, decision: Decision, peers: list[Decision]
 ) -> Finding:
     """Word the decision on failures that have one cause."""
-    finding = completed(incident, draft, decision, _frame(incident, failures, decision.cause), peers)
-    if trigger := trigger_of(incident, decision):
+    finding = completed(data, draft, decision, _frame(data, failures, decision.cause), peers)
+    if trigger := trigger_of(data, decision):
         finding = finding._replace(
-            parts=(*finding.parts, *trigger_parts(incident, trigger, decision.trouble)),
-            remedy=with_trigger_step(incident, finding.remedy, trigger, decision),
+            parts=(*finding.parts, *trigger_parts(data, trigger, decision.trouble)),
+            remedy=with_trigger_step(data, finding.remedy, trigger, decision),
         )
-    title = title_of_failures(incident, failures, decision, trigger)
+    title = title_of_failures(data, failures, decision, trigger)
     faults = filter(None, (decision.row, decision.cause, decision.fact))
     also_on = [node for fault in faults for node in fault.also_on]
-    return _with_consequences(incident, failures, finding._replace(title=title), also_on)
+    return _with_consequences(data, failures, finding._replace(title=title), also_on)
 
 
-def finding_from(incident: Incident, failures: list[Failure], conclusion: Finding) -> Finding:
+def finding_from(data: ClusterData, failures: list[Failure], conclusion: Finding) -> Finding:
     """Build the finding for failures that the cluster's state explains, regardless of the agents' messages."""
-    title = title_of_state(incident, failures, rule_cause(conclusion))
-    return _with_consequences(incident, failures, _draft(incident, failures, conclusion)._replace(title=title), ())
+    title = title_of_state(data, failures, rule_cause(conclusion))
+    return _with_consequences(data, failures, _draft(data, failures, conclusion)._replace(title=title), ())
 
 
 def _group_by_cause(decisions: Iterable[Decision]) -> list[list[Decision]]:
@@ -245,19 +245,19 @@ def _quote_different_reasons(first: Decision, second: Decision) -> bool:
     return not (is_mentioned(reasons[0], reasons[1], *nodes) or is_mentioned(reasons[1], reasons[0], *nodes))
 
 
-def _frame(incident: Incident, failures: list[Failure], cause: Cause) -> FindingFrame:
+def _frame(data: ClusterData, failures: list[Failure], cause: Cause) -> FindingFrame:
     before: tuple[str, ...] = ()
-    after = cleanup_steps(incident, failures)
+    after = cleanup_steps(data, failures)
     if cause.symptom is None and not cause.rests_on_rule:  # rows and rules have these steps of their own
-        after = *steps_for_data(incident, failures[0]), *after
+        after = *steps_for_data(data, failures[0]), *after
         if failures[0].operation == "stop":
-            before = still_running_warning(incident, failures)
+            before = still_running_warning(data, failures)
     return FindingFrame(before=before, after=after)
 
 
-def still_running_warning(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:
+def still_running_warning(data: ClusterData, failures: list[Failure]) -> tuple[str, ...]:
     """Return a warning if the failures may have left the resource running."""
-    unsettled = [failure for failure in failures if may_still_run(incident, failure)]
+    unsettled = [failure for failure in failures if may_still_run(data, failure)]
     if not unsettled or failures[0].operation not in ("stop", "monitor", "demote", "migrate_to", "migrate_from"):
         return ()
     words = {"resource": failures[0].resource, "where": on_nodes_phrase(unsettled)}
@@ -265,59 +265,57 @@ def still_running_warning(incident: Incident, failures: list[Failure]) -> tuple[
 
 
 def _draft(
-    incident: Incident, failures: list[Failure], conclusion: Finding, consequences: Iterable[Failure] = ()
+    data: ClusterData, failures: list[Failure], conclusion: Finding, consequences: Iterable[Failure] = ()
 ) -> Finding:
     """Add the resource, node, time and log lines of the failures to a rule's conclusion."""
-    lines = [line for failure in failures for line in _failure_evidence(incident, failure)]
-    lines += [line for failure in consequences for line in result_lines(incident, failure)]
-    return with_explained_facts(conclusion, (failed_facts(incident).get(failure) for failure in failures))._replace(
+    lines = [line for failure in failures for line in _failure_evidence(data, failure)]
+    lines += [line for failure in consequences for line in result_lines(data, failure)]
+    return with_explained_facts(conclusion, (failed_facts(data).get(failure) for failure in failures))._replace(
         resource=failures[0].first.resource,
         node=failures[0].node,
         time=utc(failures[0].time_us),
         evidence=(*lines, *conclusion.evidence),
-        verify=conclusion.verify or (watch(incident),),
+        verify=conclusion.verify or (watch(data),),
     )
 
 
-def _with_consequences(
-    incident: Incident, failures: list[Failure], finding: Finding, also_on: Iterable[str]
-) -> Finding:
+def _with_consequences(data: ClusterData, failures: list[Failure], finding: Finding, also_on: Iterable[str]) -> Finding:
     """Add the consequences of the failures and a workaround. `also_on` lists other nodes with the same fault."""
     first, last_time = failures[0], failures[-1].operations[-1].time
-    is_obsolete = last_time is not None and is_superseded(incident, first.resource, microseconds(last_time))
-    steps = () if is_obsolete else workaround_steps(incident, first, tuple(also_on))
-    limits = () if is_obsolete else failover_limit_parts(incident, first)
+    is_obsolete = last_time is not None and is_superseded(data, first.resource, microseconds(last_time))
+    steps = () if is_obsolete else workaround_steps(data, first, tuple(also_on))
+    limits = () if is_obsolete else failover_limit_parts(data, first)
     unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
-    remedy, last = _steps_still_needed(incident, failures, finding.remedy), failures[-1]
+    remedy, last = _steps_still_needed(data, failures, finding.remedy), failures[-1]
     if last.operation == "stop" and last.node and last_time:
-        remedy += tuple(rejoin_after_fencing(incident, last.node, microseconds(last_time)))
+        remedy += tuple(rejoin_after_fencing(data, last.node, microseconds(last_time)))
     return finding._replace(
-        outcome=_outcome(incident, failures),
+        outcome=_outcome(data, failures),
         evidence=merge_evidence(finding.evidence),
         remedy=(*remedy, *steps),
         workaround=steps,
         parts=(*finding.parts, *unknown, *limits),
-        claim=finding.claim._replace(over_us=end_of_failures(incident, failures)),
+        claim=finding.claim._replace(over_us=end_of_failures(data, failures)),
     )
 
 
-def _steps_still_needed(incident: Incident, failures: list[Failure], steps: tuple[str, ...]) -> tuple[str, ...]:
+def _steps_still_needed(data: ClusterData, failures: list[Failure], steps: tuple[str, ...]) -> tuple[str, ...]:
     """Return the steps that still apply, given that the resource may have been deleted, restarted or cleaned up."""
-    if history_of(incident).disabled_or_removed(failures[0].resource) == REMOVED:
+    if history_of(data).disabled_or_removed(failures[0].resource) == REMOVED:
         return ()
-    restarted = {failure.node for failure in failures if not from_failures.trouble_of_failure(incident, failure).lasts}
+    restarted = {failure.node for failure in failures if not from_failures.trouble_of_failure(data, failure).lasts}
     untried = {failure.node for failure in failures if failure.node} - restarted
-    is_repaired = failures[0].operation == "start" and resource_location(incident, failures[0].resource).runs
-    if is_repaired and restarted and untried and not cleanup_commands(incident, failures):
-        return (untested_repair_step(incident, failures[0], set(filter(None, restarted)), untried),)
-    needless = () if cleanup_commands(incident, failures) else (CLEAN_UP, cleanup(incident, failures[0].resource, None))
+    is_repaired = failures[0].operation == "start" and resource_location(data, failures[0].resource).runs
+    if is_repaired and restarted and untried and not cleanup_commands(data, failures):
+        return (untested_repair_step(data, failures[0], set(filter(None, restarted)), untried),)
+    needless = () if cleanup_commands(data, failures) else (CLEAN_UP, cleanup(data, failures[0].resource, None))
     return tuple(step for step in steps if step not in needless)
 
 
-def _failure_evidence(incident: Incident, failure: Failure) -> Iterator[Evidence]:
+def _failure_evidence(data: ClusterData, failure: Failure) -> Iterator[Evidence]:
     """Yield the agent's lines and the result of a failure."""
-    yield from quotes(incident, lines_of_agent(incident, failure)[:_AGENT_LINES])
-    yield from result_lines(incident, failure)
+    yield from quotes(data, lines_of_agent(data, failure)[:_AGENT_LINES])
+    yield from result_lines(data, failure)
 
 
 def merge_evidence(*parts: Iterable[Evidence]) -> tuple[Evidence, ...]:
@@ -325,23 +323,23 @@ def merge_evidence(*parts: Iterable[Evidence]) -> tuple[Evidence, ...]:
     return tuple(dict.fromkeys(line for part in parts for line in part))[:_MAX_EVIDENCE_LINES]
 
 
-def cleanup_steps(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
+def cleanup_steps(data: ClusterData, failures: Iterable[Failure]) -> tuple[str, ...]:
     """Return the clean-up sentence and commands that end a remedy."""
-    return CLEAN_UP, *cleanup_commands(incident, failures)
+    return CLEAN_UP, *cleanup_commands(data, failures)
 
 
-def cleanup_commands(incident: Incident, failures: Iterable[Failure]) -> tuple[str, ...]:
+def cleanup_commands(data: ClusterData, failures: Iterable[Failure]) -> tuple[str, ...]:
     """Return the distinct clean-up commands for the failures that the cluster still records."""
-    recorded = (failure for failure in failures if not is_cleaned_up(incident, failure))
-    return tuple(dict.fromkeys(cleanup(incident, failure.resource, failure.node) for failure in recorded))
+    recorded = (failure for failure in failures if not is_cleaned_up(data, failure))
+    return tuple(dict.fromkeys(cleanup(data, failure.resource, failure.node) for failure in recorded))
 
 
-def _outcome(incident: Incident, failures: list[Failure]) -> str | None:
+def _outcome(data: ClusterData, failures: list[Failure]) -> str | None:
     """Return where a resource runs that could not start on other nodes."""
     last = failures[-1]
     if last.operation != "start" or last.node is None or not (last.has_result and last.knows_operation):
         return None
-    running = resource_location(incident, last.resource).running
+    running = resource_location(data, last.resource).running
     if not running or any(failure.node in running for failure in failures):
         return None
     return Phrase("it runs on {nodes}", nodes=listed(running))

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.node_network import last_networks
@@ -49,53 +49,51 @@ _MAX_PAST_LOSSES = 3
 _NO_FAILOVER = Phrase("Until that is fixed, the cluster will not fail over to the other database.")
 
 
-def hana_findings(incident: Incident) -> Iterator[Finding]:
+def hana_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield a finding for each database whose replication is broken, and for its latest lapses."""
-    verify = Phrase("The sync state must be PRIM on one node and SOK on the other:"), watch_attributes(incident)
-    for database in hana_databases(incident):
-        if finding := _finding_of(incident, database):
+    verify = Phrase("The sync state must be PRIM on one node and SOK on the other:"), watch_attributes(data)
+    for database in hana_databases(data):
+        if finding := _finding_of(data, database):
             yield finding._replace(verify=verify, references=("SAPHanaSR(7), SAPHanaSR-showAttr(8)",))
-        losses = [loss for loss in past_sync_losses(incident, database) if incident.asked.holds(loss.begin_us)]
+        losses = [loss for loss in past_sync_losses(data, database) if data.asked.holds(loss.begin_us)]
         for loss in losses[-_MAX_PAST_LOSSES:]:
-            yield _past_loss(incident, loss)
+            yield _past_loss(data, loss)
 
 
-def _finding_of(incident: Incident, database: HanaDatabase) -> Finding | None:
-    primary, sites = active_primary(incident, database), sites_at(incident, database)
-    if primary and (former := unregistered_site(incident, database)):
-        return _with_failures(incident, database, [former], _unregistered(incident, database, former, primary))
-    running = [site for site in sites if site.role == PRIMARY and site.runs and is_node_up(incident, site.node)]
+def _finding_of(data: ClusterData, database: HanaDatabase) -> Finding | None:
+    primary, sites = active_primary(data, database), sites_at(data, database)
+    if primary and (former := unregistered_site(data, database)):
+        return _with_failures(data, database, [former], _unregistered(data, database, former, primary))
+    running = [site for site in sites if site.role == PRIMARY and site.runs and is_node_up(data, site.node)]
     if len({site.name or site.node for site in running}) > 1:
-        return _two_primaries(incident, database, running)
+        return _two_primaries(data, database, running)
     if standalone := [site for site in sites if site.role == STANDALONE]:
-        return _with_failures(incident, database, standalone, _standalone(incident, database, standalone))
-    if secondary := refused_secondary(incident, database):
-        return _no_takeover(incident, str(database.resource), secondary)
+        return _with_failures(data, database, standalone, _standalone(data, database, standalone))
+    if secondary := refused_secondary(data, database):
+        return _no_takeover(data, str(database.resource), secondary)
     if behind := [site for site in sites if site.sync and site.sync.text == "SFAIL"]:
         are_all_primaries = all(site.role == PRIMARY for site in sites)  # then the agent may refuse to start either
         affected = sites if are_all_primaries else behind
-        return _with_failures(incident, database, affected, _out_of_sync(incident, database, behind))
+        return _with_failures(data, database, affected, _out_of_sync(data, database, behind))
     return None
 
 
-def _with_failures(incident: Incident, database: HanaDatabase, sites: Sequence[HanaSite], draft: Finding) -> Finding:
+def _with_failures(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite], draft: Finding) -> Finding:
     """Return the finding on the failures that follow from a state, or a warning if there are none."""
-    draft = draft._replace(evidence=(*quotes(incident, sites[0].sources), *draft.evidence))
+    draft = draft._replace(evidence=(*quotes(data, sites[0].sources), *draft.evidence))
     failures = [
         failure
         for site in sites
-        for failure in failures_at(incident, str(database.resource), site.node)
-        if _follows_from_state(incident, failure, site)
+        for failure in failures_at(data, str(database.resource), site.node)
+        if _follows_from_state(data, failure, site)
     ]
     if failures:
         title = failure_title(failures, draft.title)
-        return finding_from(
-            incident, failures, draft._replace(title=title, node=None, cause=draft.cause or _NEEDS_SYNC)
-        )
+        return finding_from(data, failures, draft._replace(title=title, node=None, cause=draft.cause or _NEEDS_SYNC))
     # Why a secondary failed matters more than the SFAIL that followed.
     is_stopped_secondary = sites[0].role == SECONDARY and not sites[0].runs
     is_consequence = is_stopped_secondary and any(
-        not is_cleaned_up(incident, failure) for failure in failures_at(incident, str(database.resource), sites[0].node)
+        not is_cleaned_up(data, failure) for failure in failures_at(data, str(database.resource), sites[0].node)
     )
     return draft._replace(
         severity="warning",
@@ -106,23 +104,23 @@ def _with_failures(incident: Incident, database: HanaDatabase, sites: Sequence[H
     )
 
 
-def _follows_from_state(incident: Incident, failure: Failure, site: HanaSite) -> bool:
+def _follows_from_state(data: ClusterData, failure: Failure, site: HanaSite) -> bool:
     """Say whether the state can explain a failure.  SFAIL follows from a failed monitor, and never causes one."""
-    if is_cleaned_up(incident, failure) or failure.timed_out:
+    if is_cleaned_up(data, failure) or failure.timed_out:
         return False
     if failure.operation not in ("start", "promote") and site.role != STANDALONE:
         return False
     if failure.operation == "start" and site.role == SECONDARY:  # it is out of sync because it did not start
         return False
-    match = symptom_of_failure(incident, failure)
+    match = symptom_of_failure(data, failure)
     return match is None or match.symptom.id == "hana-unregistered"
 
 
-def _unregistered(incident: Incident, database: HanaDatabase, former: HanaSite, primary: HanaSite) -> Finding:
+def _unregistered(data: ClusterData, database: HanaDatabase, former: HanaSite, primary: HanaSite) -> Finding:
     words = {"former": former.node, "primary": primary.node}
-    parameters = parameters_of(incident, str(database.resource))
+    parameters = parameters_of(data, str(database.resource))
     sentences = [Phrase("{primary} has taken over, and HANA on {former} is still configured as a primary.", **words)]
-    steps = tuple(registration_steps(incident, database, former, primary))
+    steps = tuple(registration_steps(data, database, former, primary))
     if former.clone_state == "WAITING4LPA" or (parameters and is_true(parameters.get("AUTOMATED_REGISTER", "false"))):
         sentences.append(
             Phrase("The agent registers it when it starts there, but may first wait for DUPLICATE_PRIMARY_TIMEOUT.")
@@ -139,24 +137,24 @@ def _unregistered(incident: Incident, database: HanaDatabase, former: HanaSite, 
         confidence=CERTAIN,
         title=Phrase("HANA's former primary {former} is not registered as the secondary of {primary}", **words),
         cause=Phrase.joined(sentences),
-        evidence=status_line_of(incident, f"hana_{database.sid}_roles", "1:P:"),
+        evidence=status_line_of(data, f"hana_{database.sid}_roles", "1:P:"),
         remedy=steps,
     )
 
 
-def _no_takeover(incident: Incident, resource: str, secondary: HanaSite) -> Finding:
-    former = last_promoted_node(incident, resource)
+def _no_takeover(data: ClusterData, resource: str, secondary: HanaSite) -> Finding:
+    former = last_promoted_node(data, resource)
     if former == secondary.node:
         former = None
-    outages = [fact for fact in facts_of_resource(incident, resource, FactKind.NOT_PROMOTED) if fact.lasts]
+    outages = [fact for fact in facts_of_resource(data, resource, FactKind.NOT_PROMOTED) if fact.lasts]
     since_us = outages[-1].span[0] if outages and outages[-1].time_us else None
     return Finding(
         confidence=CERTAIN,
         title=Phrase(
             "{state}: {node} is out of sync ({sync}), so it may not take over",
-            state=unpromoted_clause(incident, resource),
+            state=unpromoted_clause(data, resource),
             node=secondary.node,
-            sync=sync_label(incident, secondary),
+            sync=sync_label(data, secondary),
         ),
         cause=Phrase(
             "The agent refuses on purpose: {node|the former primary} may have changes that were not replicated.",
@@ -165,19 +163,19 @@ def _no_takeover(incident: Incident, resource: str, secondary: HanaSite) -> Find
         resource=resource,
         node=secondary.node,
         time=utc(since_us or None),
-        parts=(*_network_parts(incident, secondary), *_dead_link_parts(incident)),
-        evidence=(*quotes(incident, secondary.sources[:1]), *status_line_of(incident, "SFAIL")),
-        remedy=tuple(steps_without_primary(incident, secondary, former)),
+        parts=(*_network_parts(data, secondary), *_dead_link_parts(data)),
+        evidence=(*quotes(data, secondary.sources[:1]), *status_line_of(data, "SFAIL")),
+        remedy=tuple(steps_without_primary(data, secondary, former)),
         claim=Claim(resources=(resource,)),
     )
 
 
-def _standalone(incident: Incident, database: HanaDatabase, sites: Sequence[HanaSite]) -> Finding:
+def _standalone(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Finding:
     nodes = listed(site.node for site in sites)
     return Finding(
         confidence=LIKELY,
         title=Phrase("HANA is not part of any system replication on {nodes} (role N, standalone)", nodes=nodes),
-        evidence=status_line_of(incident, f"hana_{database.sid}_roles", ":N:"),
+        evidence=status_line_of(data, f"hana_{database.sid}_roles", ":N:"),
         remedy=(
             Phrase("Check the replication state on each node:"),
             sap.HANA_STATE.fill(sid=database.sid),
@@ -189,18 +187,18 @@ def _standalone(incident: Incident, database: HanaDatabase, sites: Sequence[Hana
     )
 
 
-def _out_of_sync(incident: Incident, database: HanaDatabase, sites: Sequence[HanaSite]) -> Finding:
-    primary = active_primary(incident, database)
+def _out_of_sync(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Finding:
+    primary = active_primary(data, database)
     return Finding(
         confidence=LIKELY,
         title=Phrase(
             "HANA's system replication is broken: {nodes} is not in sync ({sync})",
             nodes=listed(site.node for site in sites),
-            sync=sync_label(incident, sites[0]),
+            sync=sync_label(data, sites[0]),
         ),
         node=sites[0].node,
-        parts=(*_network_parts(incident, sites[0]), *_dead_link_parts(incident)),
-        evidence=status_line_of(incident, "SFAIL"),
+        parts=(*_network_parts(data, sites[0]), *_dead_link_parts(data)),
+        evidence=status_line_of(data, "SFAIL"),
         remedy=(
             Phrase("Ask the primary why. A secondary normally catches up once it runs and can reach the primary:"),
             sap.HANA_REPLICATION.fill(sid=database.sid).on(primary.node if primary else None),
@@ -208,14 +206,14 @@ def _out_of_sync(incident: Incident, database: HanaDatabase, sites: Sequence[Han
     )
 
 
-def _two_primaries(incident: Incident, database: HanaDatabase, sites: Sequence[HanaSite]) -> Finding:
+def _two_primaries(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Finding:
     return Finding(
         confidence=LIKELY,
         title=Phrase("HANA runs as a primary on both {nodes}", nodes=listed(site.node for site in sites)),
         cause=Phrase("Nothing is replicated, and each site may have changes that the other lacks."),
         evidence=(
-            *quotes(incident, [source for site in sites for source in site.sources]),
-            *status_line_of(incident, f"hana_{database.sid}_roles", ":P:"),
+            *quotes(data, [source for site in sites for source in site.sources]),
+            *status_line_of(data, f"hana_{database.sid}_roles", ":P:"),
         ),
         remedy=(
             Phrase("Check the replication state on each node:"),
@@ -225,8 +223,8 @@ def _two_primaries(incident: Incident, database: HanaDatabase, sites: Sequence[H
     )
 
 
-def _past_loss(incident: Incident, loss: SyncLoss) -> Finding:
-    clock = time_formatter(incident)
+def _past_loss(data: ClusterData, loss: SyncLoss) -> Finding:
+    clock = time_formatter(data)
     return Finding(
         severity="warning",
         confidence=CERTAIN,
@@ -238,20 +236,20 @@ def _past_loss(incident: Incident, loss: SyncLoss) -> Finding:
         ),
         node=loss.site.node,
         time=utc(loss.begin_us),
-        parts=tuple(_network_parts(incident, loss.site)),
-        evidence=quotes(incident, loss.site.sources[:1]),
+        parts=tuple(_network_parts(data, loss.site)),
+        evidence=quotes(data, loss.site.sources[:1]),
         claim=Claim(over_us=loss.end_us),
     )
 
 
-def _network_parts(incident: Incident, site: HanaSite) -> Iterator[Part]:
-    if change := network_change_before(incident, site):
-        yield Part(Aspect.OPEN, change.sentence, quotes(incident, change.sources))
+def _network_parts(data: ClusterData, site: HanaSite) -> Iterator[Part]:
+    if change := network_change_before(data, site):
+        yield Part(Aspect.OPEN, change.sentence, quotes(data, change.sources))
 
 
-def _dead_link_parts(incident: Incident) -> Iterator[Part]:
+def _dead_link_parts(data: ClusterData) -> Iterator[Part]:
     """Yield the interfaces that have an address but no carrier."""
-    for network in last_networks(incident):
+    for network in last_networks(data):
         used = {address.interface for address in network.addresses if address.scope in ("global", None)}
         used = {name for name in used if not name.startswith(_LOCAL_BRIDGES)}
         dead = {each.name: each.source for each in network.interfaces if each.carrier is False and each.name in used}
@@ -261,4 +259,4 @@ def _dead_link_parts(incident: Incident) -> Iterator[Part]:
                 interface=name,
                 node=network.node,
             )
-            yield Part(Aspect.CAUSE, sentence, quotes(incident, [source]))
+            yield Part(Aspect.CAUSE, sentence, quotes(data, [source]))

@@ -7,7 +7,7 @@ from operator import attrgetter
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
 from ha_report.cluster.changes.net_changes import net_changes
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import members_in, parents_of
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.event_lookups import END_OF_TIME, quotes
@@ -36,23 +36,23 @@ _STOP_COMMAND = lazy_compile(r"(?:systemctl|service) .*\bstop\b|(?:pkill|killall
 _FENCING_PROPERTY = lazy_compile(r"property (?:stonith|fencing|priority-fencing|startup-fencing|no-quorum)")
 
 
-def with_changes(incident: Incident, finding: Finding) -> Finding:
+def with_changes(data: ClusterData, finding: Finding) -> Finding:
     """Add the last changes to what a finding is about.  The same change on several nodes is named once."""
-    if not _can_follow_change(finding) or not changes_of(incident):
+    if not _can_follow_change(finding) or not changes_of(data):
         return finding
-    begin_us, end_us = _period(incident, finding)
+    begin_us, end_us = _period(data, finding)
     names = [base_name(name) for name in (finding.resource, *finding.claim.resources[:_MAX_RESOURCES]) if name]
-    resources = {*names, *(parent.id for name in names for parent in parents_of(incident, name))}
-    recent = _changes_between(changes_of(incident), begin_us, end_of_moment(end_us))
+    resources = {*names, *(parent.id for name in names for parent in parents_of(data, name))}
+    recent = _changes_between(changes_of(data), begin_us, end_of_moment(end_us))
     related = [change for change in recent if _concerns(finding, resources, change, end_us)]
     if finding.resource and finding.claim.topic is not Topic.FAULT:  # nothing failed, so it has no evidence
-        related += _stop_commands(incident, finding, names[0], recent)
+        related += _stop_commands(data, finding, names[0], recent)
     if not related:  # then those to the rest of its group, such as its address
-        members = {member for name in resources for member in members_in(incident, name)}
+        members = {member for name in resources for member in members_in(data, name)}
         related = [change for change in recent if members & {*change.resources} and _fits_fault(finding, change)]
     groups = grouped(related, attrgetter("kind", "effect", "subject", "name", "user", "command")).values()
     last = sorted(groups, key=lambda group: group[-1].time_us)[-_MAX_REPORTED:]
-    return finding._replace(parts=(*finding.parts, *(_change_part(incident, group, end_us) for group in last)))
+    return finding._replace(parts=(*finding.parts, *(_change_part(data, group, end_us) for group in last)))
 
 
 def _can_follow_change(finding: Finding) -> bool:
@@ -64,7 +64,7 @@ def _can_follow_change(finding: Finding) -> bool:
     return finding.time is not None
 
 
-def _period(incident: Incident, finding: Finding) -> tuple[int, int]:
+def _period(data: ClusterData, finding: Finding) -> tuple[int, int]:
     """Return when a change can have led to a finding: for a resource, since its last good start."""
     if finding.time is None:
         return 0, END_OF_TIME
@@ -73,8 +73,8 @@ def _period(incident: Incident, finding: Finding) -> tuple[int, int]:
         return end_us - RECENT_CHANGE, end_us
     resource = base_name(finding.resource)
     if finding.claim.topic is Topic.FAULT:
-        end_us = onset_of(incident, resource, end_us)
-    return last_good_start(incident, resource, None, end_us) or 0, end_us
+        end_us = onset_of(data, resource, end_us)
+    return last_good_start(data, resource, None, end_us) or 0, end_us
 
 
 def _changes_between(changes: Sequence[Change], begin_us: int, end_us: int) -> list[Change]:
@@ -102,12 +102,12 @@ def _concerns(finding: Finding, resources: set[str], change: Change, end_us: int
     return not resources and (was_rejected or change.subject in nodes)
 
 
-def _stop_commands(incident: Incident, finding: Finding, resource: str, changes: Sequence[Change]) -> Iterator[Change]:
+def _stop_commands(data: ClusterData, finding: Finding, resource: str, changes: Sequence[Change]) -> Iterator[Change]:
     """Yield the commands that stopped a resource's service behind the cluster's back."""
     for change in changes:
         if change.node not in (finding.node, *finding.claim.nodes) or not change.command:
             continue
-        names = voice_of_resource(incident, resource).names
+        names = voice_of_resource(data, resource).names
         if _STOP_COMMAND.match(change.command) and any(
             matches_program_name(word, names) for word in change.command.split()[1:]
         ):
@@ -138,10 +138,10 @@ def _is_in_proof(finding: Finding, change: Change) -> bool:
     return any(has_name(line.text, name) for name in names if name for line in finding.evidence)
 
 
-def _change_part(incident: Incident, group: Sequence[Change], time_us: int) -> Part:
+def _change_part(data: ClusterData, group: Sequence[Change], time_us: int) -> Part:
     """Return the part that reports the last of a group of changes, with all their nodes."""
     last = {change.node: change for change in group}
-    change, end_us = group[-1], min(time_us, incident.window_us[1] or time_us)
+    change, end_us = group[-1], min(time_us, data.window_us[1] or time_us)
     begin_us = min(other.time_us for other in last.values())
     if change.since_us is not None and change.kind not in NODE_KINDS:
         begin_us = change.since_us
@@ -151,5 +151,5 @@ def _change_part(incident: Incident, group: Sequence[Change], time_us: int) -> P
     else:
         when = Phrase("between {begin} and {end}", begin=formatter(begin_us), end=formatter(change.time_us))
     nodes = None if change.kind == KERNEL else listed(sorted(filter(None, last)))
-    proof = quotes(incident, (source for change in last.values() for source in change.sources))
+    proof = quotes(data, (source for change in last.values() for source in change.sources))
     return Part(Aspect.CHANGED, Phrase("{change}.", change=describe_change(change, nodes, when)), proof)

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.model.node_system import ConfigFile
@@ -33,7 +33,7 @@ class FindingFrame(NamedTuple):
 
 
 def remedy_for(
-    incident: Incident, decision: Decision, frame: FindingFrame, draft: Finding, peers: Sequence[Decision]
+    data: ClusterData, decision: Decision, frame: FindingFrame, draft: Finding, peers: Sequence[Decision]
 ) -> tuple[str, ...]:
     """Return the remedy.  The fix for a confirmed fault replaces the steps that look for one."""
     trouble, cause = decision.trouble, decision.cause
@@ -43,20 +43,20 @@ def remedy_for(
         if any(map(changes_node, fix)):
             return *frame.before, *fix, *frame.after
         return *frame.before, *advice, *fix, *frame.after
-    steps = _usual_steps(incident, decision, frame, draft)
+    steps = _usual_steps(data, decision, frame, draft)
     first_steps = advice
     if decision.fact:
         first_steps += _justified(decision.fact.fix, Basis.NONE) or _fact_steps(decision.fact)
     reason = cause.quotation or decision.reason
     if not first_steps and reason and steps == (*frame.before, *frame.after):
-        first_steps = _correction_steps(incident, trouble, reason, peers)
+        first_steps = _correction_steps(data, trouble, reason, peers)
     # The steps after a failed stop protect the data, and stay first.
     insert_at = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
     insert_at = insert_at or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
     return *steps[:insert_at], *first_steps, *steps[insert_at:]
 
 
-def _usual_steps(incident: Incident, decision: Decision, frame: FindingFrame, draft: Finding) -> tuple[str, ...]:
+def _usual_steps(data: ClusterData, decision: Decision, frame: FindingFrame, draft: Finding) -> tuple[str, ...]:
     """Return the steps of the row or the rule, without the search for a reason that the files already have."""
     trouble, cause = decision.trouble, decision.cause
     row = None if cause.kind in (CauseKind.RULE, CauseKind.MACHINE) else decision.row
@@ -67,15 +67,15 @@ def _usual_steps(incident: Incident, decision: Decision, frame: FindingFrame, dr
     if not trouble.resource:
         return steps
     message = cause.quotation if cause.restates else cause.message
-    is_gathered = message and message.source and message.source.file in incident.gathered
+    is_gathered = message and message.source and message.source.file in data.gathered
     is_from_service = message and message.origin is MessageOrigin.SERVICE
-    if is_gathered or is_from_service or has_log(incident, trouble.node, trouble.time_us):
-        steps = _without_log_search(agent_log(incident, trouble.resource), steps)
+    if is_gathered or is_from_service or has_log(data, trouble.node, trouble.time_us):
+        steps = _without_log_search(agent_log(data, trouble.resource), steps)
     reason = cause.quotation or decision.reason
     if reason is None or reason.origin > MessageOrigin.AGENT or reason.clarity is not Clarity.REASON:
         return steps
     if row is None:
-        searches = set(diagnostic_steps(incident, trouble.resource, trouble.node, trouble.time_us))
+        searches = set(diagnostic_steps(data, trouble.resource, trouble.node, trouble.time_us))
         return tuple(step for step in steps if step not in searches)
     if row.restates and reason.origin is MessageOrigin.SERVICE and not row.longer_timeout_may_help:
         return *frame.before, *frame.after
@@ -130,7 +130,7 @@ def _program_advice_steps(decision: Decision) -> tuple[str, ...]:
 
 
 def _correction_steps(
-    incident: Incident, trouble: Trouble, reason: ProgramMessage, peers: Sequence[Decision]
+    data: ClusterData, trouble: Trouble, reason: ProgramMessage, peers: Sequence[Decision]
 ) -> tuple[str, ...]:
     """Return the step that says where to look for what a message reports, if the files show that."""
     node = listed(peer.trouble.node for peer in peers if peer.trouble.node) or trouble.node or Phrase("the node")
@@ -139,19 +139,19 @@ def _correction_steps(
         path for path in subjects if path.startswith("/") and not (is_log_path(path) or is_program_path(path))
     ]:
         return (Phrase("On {node}, correct what the message reports about {paths}.", node=node, paths=listed(paths)),)
-    if paths := [file.path for file in service_config_files(incident, trouble)]:
+    if paths := [file.path for file in service_config_files(data, trouble)]:
         return (
             Phrase("On {node}, check whether a setting in {paths} causes this error.", node=node, paths=listed(paths)),
         )
     return ()
 
 
-def service_config_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
+def service_config_files(data: ClusterData, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
     """Return the first few configuration files that are named after the service or referenced by its parameters."""
     if not trouble.node:
         return []
-    files = config_files(incident, trouble.node).values()
-    paths = [value for value in (parameters_of(incident, trouble.resource) or {}).values() if value[:1] == "/"]
+    files = config_files(data, trouble.node).values()
+    paths = [value for value in (parameters_of(data, trouble.resource) or {}).values() if value[:1] == "/"]
     matching = (
         file
         for file in files

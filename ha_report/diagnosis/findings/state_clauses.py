@@ -6,7 +6,7 @@ than how the cluster lists them, or what it refuses to do.  A `label` is printed
 
 from collections.abc import Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.lasting_facts import facts_at_end, ongoing_facts_of_services
 from ha_report.facts.model import FactKind
@@ -14,101 +14,101 @@ from ha_report.translation import Phrase
 from ha_report.wording.phrases import abbreviated_list, listed
 
 
-def stopped_clause(incident: Incident, names: Sequence[str], label: str | None = None) -> Phrase:
+def stopped_clause(data: ClusterData, names: Sequence[str], label: str | None = None) -> Phrase:
     """Return "web is stopped"."""
     label = label or abbreviated_list(names)
-    if not _holds_for_resources(incident, names, FactKind.DOWN):
+    if not _holds_for_resources(data, names, FactKind.DOWN):
         return _listed_as(label, "Stopped")
     return Phrase.counted("{resources} is stopped", "{resources} are stopped", len(names), resources=label)
 
 
-def not_started_clause(incident: Incident, names: Sequence[str], label: str | None = None) -> Phrase:
+def not_started_clause(data: ClusterData, names: Sequence[str], label: str | None = None) -> Phrase:
     """Return "web is not started", for resources that the cluster refuses to start."""
     label = label or abbreviated_list(names)
-    if not _holds_for_resources(incident, names, FactKind.DOWN):
+    if not _holds_for_resources(data, names, FactKind.DOWN):
         return Phrase("{resources} cannot be started", resources=label)
     return Phrase.counted("{resources} is not started", "{resources} are not started", len(names), resources=label)
 
 
-def unpromoted_clause(incident: Incident, name: str, label: str | None = None) -> Phrase:
+def unpromoted_clause(data: ClusterData, name: str, label: str | None = None) -> Phrase:
     """Return "No instance of db is promoted"."""
-    if not _holds_for_resources(incident, [name], FactKind.NOT_PROMOTED):
+    if not _holds_for_resources(data, [name], FactKind.NOT_PROMOTED):
         return Phrase("No instance of {clone} is shown as promoted", clone=label or name)
     return Phrase("No instance of {clone} is promoted", clone=label or name)
 
 
-def running_clause(incident: Incident, names: Sequence[str], nodes: Sequence[str]) -> Phrase:
+def running_clause(data: ClusterData, names: Sequence[str], nodes: Sequence[str]) -> Phrase:
     """Return "web runs on red"."""
-    hosts = {run.node for run in ongoing_facts_of_services(incident, names, FactKind.RAN)}
-    if not (hosts.issuperset(nodes) and _holds_for_resources(incident, names, FactKind.RAN)):
+    hosts = {run.node for run in ongoing_facts_of_services(data, names, FactKind.RAN)}
+    if not (hosts.issuperset(nodes) and _holds_for_resources(data, names, FactKind.RAN)):
         return _listed_as(listed(names), "Started") + Phrase(" on {nodes}", nodes=listed(nodes))
     words = {"resources": listed(names), "node": listed(nodes)}
     return Phrase.counted("{resources} runs on {node|a node}", "{resources} run on {node|a node}", len(names), **words)
 
 
-def offline_clause(incident: Incident, nodes: Sequence[str]) -> Phrase:
+def offline_clause(data: ClusterData, nodes: Sequence[str]) -> Phrase:
     """Return "red is offline"."""
-    if not _holds_for_nodes(incident, nodes, FactKind.ABSENT):
+    if not _holds_for_nodes(data, nodes, FactKind.ABSENT):
         return _listed_as(listed(nodes), "offline")
     return Phrase.counted("{nodes} is offline", "{nodes} are offline", len(nodes), nodes=listed(nodes))
 
 
-def online_clause(incident: Incident, node: str) -> Phrase:
+def online_clause(data: ClusterData, node: str) -> Phrase:
     """Return "red is online"."""
-    if not _holds_for_nodes(incident, [node], FactKind.MEMBER):
+    if not _holds_for_nodes(data, [node], FactKind.MEMBER):
         return _listed_as(node, "online")
     return Phrase("{node} is online", node=node)
 
 
-def standby_clause(incident: Incident, nodes: Sequence[str]) -> Phrase:
+def standby_clause(data: ClusterData, nodes: Sequence[str]) -> Phrase:
     """Return "red is in standby"."""
-    if not _holds_for_nodes(incident, nodes, FactKind.STANDBY):
+    if not _holds_for_nodes(data, nodes, FactKind.STANDBY):
         return _listed_as(listed(nodes), "standby")
     return Phrase.counted("{nodes} is in standby", "{nodes} are in standby", len(nodes), nodes=listed(nodes))
 
 
-def maintenance_clause(incident: Incident, nodes: Sequence[str]) -> Phrase:
+def maintenance_clause(data: ClusterData, nodes: Sequence[str]) -> Phrase:
     """Return "red is in maintenance"."""
-    if not _holds_for_nodes(incident, nodes, FactKind.MAINTENANCE):
+    if not _holds_for_nodes(data, nodes, FactKind.MAINTENANCE):
         return _listed_as(listed(nodes), "maintenance")
     return Phrase.counted("{nodes} is in maintenance", "{nodes} are in maintenance", len(nodes), nodes=listed(nodes))
 
 
-def outside_clause(incident: Incident, node: str) -> Phrase:
+def outside_clause(data: ClusterData, node: str) -> Phrase:
     """Return "red is up but outside the cluster", for a machine that is known to run."""
-    if not _holds_for_nodes(incident, [node], FactKind.ABSENT):
+    if not _holds_for_nodes(data, [node], FactKind.ABSENT):
         return Phrase("{node} is up, but nothing shows it in the cluster", node=node)
     return Phrase("{node} is up but outside the cluster", node=node)
 
 
-def split_clause(incident: Incident, nodes: Sequence[str]) -> Phrase:
+def split_clause(data: ClusterData, nodes: Sequence[str]) -> Phrase:
     """Return "red and blue are running as separate clusters"."""
-    if not facts_at_end(incident, FactKind.SPLIT):
+    if not facts_at_end(data, FactKind.SPLIT):
         return Phrase("{nodes} last reported separate clusters", nodes=listed(nodes))
     return Phrase("{nodes} are running as separate clusters", nodes=listed(nodes))
 
 
-def no_quorum_clause(incident: Incident, node: str) -> Phrase:
+def no_quorum_clause(data: ClusterData, node: str) -> Phrase:
     """Return "red has no quorum"."""
-    if not any(node in (fact.node, *fact.others) for fact in facts_at_end(incident, FactKind.NO_QUORUM)):
+    if not any(node in (fact.node, *fact.others) for fact in facts_at_end(data, FactKind.NO_QUORUM)):
         return Phrase("{node} last reported no quorum", node=node)
     return Phrase("{node} has no quorum", node=node)
 
 
-def despite_running(incident: Incident, state: Phrase, name: str) -> Phrase:
+def despite_running(data: ClusterData, state: Phrase, name: str) -> Phrase:
     """Append "although it is running on red" to the state of a resource, if it is known to run."""
-    nodes = [run.node for run in ongoing_facts_of_services(incident, [name], FactKind.RAN) if run.node]
+    nodes = [run.node for run in ongoing_facts_of_services(data, [name], FactKind.RAN) if run.node]
     if not nodes:
         return state
     return Phrase("{state}, although it is running on {nodes}", state=state, nodes=listed(sorted(set(nodes))))
 
 
-def _holds_for_resources(incident: Incident, names: Sequence[str], kind: FactKind) -> bool:
-    return all(ongoing_facts_of_services(incident, [name], kind) for name in names)
+def _holds_for_resources(data: ClusterData, names: Sequence[str], kind: FactKind) -> bool:
+    return all(ongoing_facts_of_services(data, [name], kind) for name in names)
 
 
-def _holds_for_nodes(incident: Incident, nodes: Sequence[str], kind: FactKind) -> bool:
-    return all(any(fact.lasts for fact in facts_of_node(incident, node, kind)) for node in nodes)
+def _holds_for_nodes(data: ClusterData, nodes: Sequence[str], kind: FactKind) -> bool:
+    return all(any(fact.lasts for fact in facts_of_node(data, node, kind)) for node in nodes)
 
 
 def _listed_as(names: str, state: str) -> Phrase:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.operations.failure_wording import failure_title
 from ha_report.cluster.operations.fenced_for_failure import decision_to_fence
 from ha_report.cluster.operations.model import Failure
@@ -18,7 +18,7 @@ from ha_report.wording.phrases import listed
 LONGEST_HEADLINE = 140  # characters; a title is longer only if its cause or its quotation needs that
 
 
-def title_of_failures(incident: Incident, failures: list[Failure], decision: Decision, trigger: Trigger | None) -> str:
+def title_of_failures(data: ClusterData, failures: list[Failure], decision: Decision, trigger: Trigger | None) -> str:
     """Return the fullest title of failed operations that fits.
 
     How they ended gives way first, and then the trigger.  A quotation and a fact that was found are never cut.
@@ -29,12 +29,12 @@ def title_of_failures(incident: Incident, failures: list[Failure], decision: Dec
         for why, quotation in _reasons(decision)
     ]
     fitting = (title for title in titles if len(title) <= LONGEST_HEADLINE)
-    return _with_fencing(incident, failures, next(fitting, titles[-1]))
+    return _with_fencing(data, failures, next(fitting, titles[-1]))
 
 
-def title_of_state(incident: Incident, failures: list[Failure], cause: Cause) -> str:
+def title_of_state(data: ClusterData, failures: list[Failure], cause: Cause) -> str:
     """Return the title of failed operations that a rule explains by the state of the cluster."""
-    return _with_fencing(incident, failures, cause.clause)
+    return _with_fencing(data, failures, cause.clause)
 
 
 def title_of_trouble(decision: Decision, frame: FindingFrame) -> str:
@@ -80,16 +80,16 @@ def _framed(failures: list[Failure], why: str, trigger: str | None) -> str:
     return title
 
 
-def _with_fencing(incident: Incident, failures: list[Failure], title: str) -> str:
+def _with_fencing(data: ClusterData, failures: list[Failure], title: str) -> str:
     """Name the nodes to be fenced because of the failures.
 
     Fencing is expected after a failed stop or demote, so it is mentioned only if no fact reports a fencing request.
     """
-    requested = {fact.node for fact in facts_of(incident, FactKind.FENCING_REQUESTED)}
+    requested = {fact.node for fact in facts_of(data, FactKind.FENCING_REQUESTED)}
     unusual = (
         failure for failure in failures if not (failure.node in requested and failure.operation in ("stop", "demote"))
     )
-    nodes = [failure.node for failure in unusual if failure.node and decision_to_fence(incident, failure)]
+    nodes = [failure.node for failure in unusual if failure.node and decision_to_fence(data, failure)]
     if not nodes:
         return title
     return title + Phrase("; {nodes} had to be fenced", nodes=listed(nodes))

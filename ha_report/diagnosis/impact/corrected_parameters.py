@@ -3,7 +3,7 @@
 from itertools import groupby
 
 from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.nodes.fencing import fencings
 from ha_report.diagnosis.advice import Command
@@ -21,18 +21,18 @@ _PCS_PARAMETER = lazy_compile(r"pcs (?:resource|stonith) update (?P<resource>\S+
 _PATIENCE = lazy_compile(r"timeout|retr|wait|delay")
 
 
-def without_needless_changes(incident: Incident, finding: Finding) -> tuple[str, ...]:
+def without_needless_changes(data: ClusterData, finding: Finding) -> tuple[str, ...]:
     """Return a remedy without such commands, and without the sentences that introduce nothing else."""
     kept: list[str] = []
     for _, lines in groupby(finding.remedy, lambda line: isinstance(line, Command)):
-        needed = [line for line in lines if not is_needless_change(incident, finding, line)]
+        needed = [line for line in lines if not is_needless_change(data, finding, line)]
         if kept and not needed:
             kept.pop()
         kept += needed
     return tuple(kept)
 
 
-def is_needless_change(incident: Incident, finding: Finding, step: str) -> bool:
+def is_needless_change(data: ClusterData, finding: Finding, step: str) -> bool:
     """Say whether a step changes a parameter of a resource that has since been corrected, shown to work, or deleted."""
     if not isinstance(step, Command):
         return False
@@ -40,15 +40,15 @@ def is_needless_change(incident: Incident, finding: Finding, step: str) -> bool:
     if change is None:
         return False
     resource, name = change["resource"], change["name"]
-    facts = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts]
-    if history_of(incident).disabled_or_removed(resource) == REMOVED:
+    facts = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
+    if history_of(data).disabled_or_removed(resource) == REMOVED:
         return True
     # More time or more attempts still help a device that works now and then.
-    if not _PATIENCE.search(name) and any(_has_fenced_since(incident, resource, fact) for fact in facts):
+    if not _PATIENCE.search(name) and any(_has_fenced_since(data, resource, fact) for fact in facts):
         return True
-    then = parameters_at(incident, resource, max((fact.span[0] for fact in facts), default=None))
-    now = parameters_of(incident, resource)
-    if then is None or now is None or not resource_location(incident, resource).runs:
+    then = parameters_at(data, resource, max((fact.span[0] for fact in facts), default=None))
+    now = parameters_of(data, resource)
+    if then is None or now is None or not resource_location(data, resource).runs:
         return False
     is_over = finding.claim.over_us is not None
     if change["value"] is None:
@@ -61,16 +61,16 @@ def _was_refused(finding: Finding) -> bool:
     return any(row.id == finding.symptom and row.is_configuration_error for row in symptoms())
 
 
-def _has_fenced_since(incident: Incident, device: str, fact: Fact) -> bool:
+def _has_fenced_since(data: ClusterData, device: str, fact: Fact) -> bool:
     """Say whether a device has fenced the node that it had failed to fence."""
-    return fact.kind is FactKind.FENCING_FAILED and _last_successes(incident).get((device, fact.node), 0) > fact.span[0]
+    return fact.kind is FactKind.FENCING_FAILED and _last_successes(data).get((device, fact.node), 0) > fact.span[0]
 
 
-@per_incident
-def _last_successes(incident: Incident) -> dict[tuple[str, str | None], int]:
+@per_cluster
+def _last_successes(data: ClusterData) -> dict[tuple[str, str | None], int]:
     """Return when each device last fenced each node.  Where several were tried, it is not known which one did."""
     return {
         (fencing.devices[0], fencing.node): fencing.end_us
-        for fencing in fencings(incident)
+        for fencing in fencings(data)
         if fencing.succeeded and not fencing.by_hand and len(fencing.devices) == 1
     }

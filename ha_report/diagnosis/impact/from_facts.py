@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped
@@ -38,16 +38,14 @@ def with_explained_facts(finding: Finding, facts: Iterable[Fact | None]) -> Find
     return finding._replace(claim=finding.claim._replace(facts=tuple(ids)))
 
 
-def with_impact(incident: Incident, finding: Finding) -> Finding:
+def with_impact(data: ClusterData, finding: Finding) -> Finding:
     """Return a finding with a part for each sentence of its impact."""
     if not finding.claim.facts:
         return finding
-    causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts]
+    causes = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
     parts = (
-        Part(
-            Aspect.IMPACT, statement.sentence, quotes(incident, statement.sources[:_MAX_QUOTED]), facts=statement.facts
-        )
-        for statement in _impact_statements(incident, causes)
+        Part(Aspect.IMPACT, statement.sentence, quotes(data, statement.sources[:_MAX_QUOTED]), facts=statement.facts)
+        for statement in _impact_statements(data, causes)
     )
     existing_sentences = {part.sentence for part in finding.parts}
     return finding._replace(
@@ -55,34 +53,31 @@ def with_impact(incident: Incident, finding: Finding) -> Finding:
     )
 
 
-def _impact_statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statement]:
+def _impact_statements(data: ClusterData, causes: Sequence[Fact]) -> Iterator[Statement]:
     """Yield statements about recurrences, then past consequences in chronological order, then the final state."""
     subjects = dict.fromkeys(fact.resource for fact in causes if fact.resource)
     effects = _latest_per_subject(
         fact
-        for fact in with_effects(incident, causes)
-        if fact.resource is None or fact.resource in subjects or is_user_service(incident, fact.resource)
+        for fact in with_effects(data, causes)
+        if fact.resource is None or fact.resource in subjects or is_user_service(data, fact.resource)
     )
-    formatter = time_formatter(incident)
+    formatter = time_formatter(data)
     yield from (describe_recurrence(group, formatter) for group in _recurring_groups(causes))
-    present = _current_facts(incident, causes, effects)
+    present = _current_facts(data, causes, effects)
     ends = {fact.end for fact in effects if fact.kind in OUTAGES} - {
         fact.end for fact in effects if fact.kind in TRANSFERS
     }
     recoveries = [fact for fact in present if fact.how == "started" and fact.detail is None and fact.begin in ends]
     past = _past_effects(effects, {fact.id for fact in causes})
-    yield from _in_order_of_time(incident, [*past, *recoveries], _notable_ends(incident, effects))
-    yield from describe_facts(incident, (fact for fact in present if fact not in recoveries), formatter)
+    yield from _in_order_of_time(data, [*past, *recoveries], _notable_ends(data, effects))
+    yield from describe_facts(data, (fact for fact in present if fact not in recoveries), formatter)
 
 
-def _in_order_of_time(incident: Incident, begun: Iterable[Fact], ended: Iterable[Fact]) -> Iterator[Statement]:
+def _in_order_of_time(data: ClusterData, begun: Iterable[Fact], ended: Iterable[Fact]) -> Iterator[Statement]:
     """Yield chronological statements that the facts `begun` began and the facts `ended` ended; undated ones come last."""
-    formatter = time_formatter(incident)
+    formatter = time_formatter(data)
     timed: list[tuple[int | None, Statement | None]] = [
-        *(
-            (displayed_time(group[0]).time_us, describe_start(incident, group, formatter))
-            for group in group_similar(begun)
-        ),
+        *((displayed_time(group[0]).time_us, describe_start(data, group, formatter)) for group in group_similar(begun)),
         *(
             (group[0].end.time_us, describe_end(group, formatter))
             for group in group_similar(ended, by_end=True)
@@ -93,26 +88,26 @@ def _in_order_of_time(incident: Incident, begun: Iterable[Fact], ended: Iterable
     yield from (statement for _, statement in timed if statement)
 
 
-def _current_facts(incident: Incident, causes: Sequence[Fact], effects: Sequence[Fact]) -> list[Fact]:
+def _current_facts(data: ClusterData, causes: Sequence[Fact], effects: Sequence[Fact]) -> list[Fact]:
     """Return the facts still in effect, outages first. If a resource is down, include the unavailable nodes."""
-    present = [_with_possible_nodes(incident, fact) for fact in effects if fact.lasts]
+    present = [_with_possible_nodes(data, fact) for fact in effects if fact.lasts]
     for name in dict.fromkeys(fact.resource for fact in causes if fact.resource):
-        present += _final_state_facts(incident, name, effects)
+        present += _final_state_facts(data, name, effects)
     held = {(fact.resource, fact.node) for fact in present if fact.kind is FactKind.HELD}
     present = [fact for fact in present if fact.kind is not FactKind.BANNED or (fact.resource, fact.node) not in held]
     if any(fact.kind is FactKind.DOWN for fact in present):
         failed_on = {fact.node for fact in causes if fact.detail == "start"}
-        present += [fact for fact in _unavailable_nodes(incident) if fact.node not in failed_on]
+        present += [fact for fact in _unavailable_nodes(data) if fact.node not in failed_on]
     return sorted(dict.fromkeys(present), key=lambda fact: fact.kind not in OUTAGES)
 
 
-def _with_possible_nodes(incident: Incident, fact: Fact) -> Fact:
+def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
     """Add to an UNSEEN fact the nodes on which the resource may still be running."""
     if fact.kind is not FactKind.UNSEEN or fact.resource is None:
         return fact
-    last = history_of(incident).last(fact.resource)
+    last = history_of(data).last(fact.resource)
     nodes = (
-        node for node in resource_location(incident, fact.resource).possibly if node and last[node].operation != "start"
+        node for node in resource_location(data, fact.resource).possibly if node and last[node].operation != "start"
     )
     return fact._replace(others=tuple(nodes))
 
@@ -155,23 +150,23 @@ def _past_effects(effects: Sequence[Fact], causes: set[str]) -> Iterator[Fact]:
             yield fact
 
 
-def _notable_ends(incident: Incident, effects: Sequence[Fact]) -> Iterator[Fact]:
+def _notable_ends(data: ClusterData, effects: Sequence[Fact]) -> Iterator[Fact]:
     """Yield the effects whose end is worth reporting. A ban that ends because its node restarted is not."""
     restarted = {fact.node for fact in effects if fact.kind in (FactKind.ABSENT, FactKind.FENCED)}
     for fact in effects:
         is_lifted = fact.kind is FactKind.BANNED and not fact.lasts and fact.node not in restarted
-        if is_lifted or (fact.kind in _KINDS_WITH_NOTABLE_END and is_recovery(incident, fact)):
+        if is_lifted or (fact.kind in _KINDS_WITH_NOTABLE_END and is_recovery(data, fact)):
             yield fact
 
 
-def _final_state_facts(incident: Incident, resource: str, effects: Sequence[Fact]) -> Iterator[Fact]:
+def _final_state_facts(data: ClusterData, resource: str, effects: Sequence[Fact]) -> Iterator[Fact]:
     """Yield where a resource runs at the end, unless its last move says so, and what keeps the cluster from acting on it."""
     arrivals = {fact.end for fact in effects if fact.kind in TRANSFERS and fact.resource == resource}
-    lasting = _ongoing_facts(incident, resource)
+    lasting = _ongoing_facts(data, resource)
     if arrivals:  # where it went after that belongs to another incident
         settled_us = max(fact.span[1] for fact in effects if fact.kind in TRANSFERS) + SETTLED
         lasting = [fact for fact in lasting if fact.kind is FactKind.HELD or fact.span[0] <= settled_us]
-    replicas = {row.node for row in states_of(incident, resource) if row.role in UNPROMOTED}
+    replicas = {row.node for row in states_of(data, resource) if row.role in UNPROMOTED}
     is_promoted = any(fact.kind is FactKind.PROMOTED for fact in lasting)
     for fact in lasting:
         if fact.kind is not FactKind.RAN:
@@ -182,15 +177,13 @@ def _final_state_facts(incident: Incident, resource: str, effects: Sequence[Fact
             yield fact
 
 
-@per_incident
-def _ongoing_facts(incident: Incident, resource: str) -> list[Fact]:
+@per_cluster
+def _ongoing_facts(data: ClusterData, resource: str) -> list[Fact]:
     return [
-        fact
-        for fact in facts_of_resource(incident, resource, FactKind.RAN, FactKind.PROMOTED, FactKind.HELD)
-        if fact.lasts
+        fact for fact in facts_of_resource(data, resource, FactKind.RAN, FactKind.PROMOTED, FactKind.HELD) if fact.lasts
     ]
 
 
-@per_incident
-def _unavailable_nodes(incident: Incident) -> list[Fact]:
-    return [fact for fact in facts_of(incident, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE) if fact.lasts]
+@per_cluster
+def _unavailable_nodes(data: ClusterData) -> list[Fact]:
+    return [fact for fact in facts_of(data, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE) if fact.lasts]

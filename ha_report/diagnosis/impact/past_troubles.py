@@ -1,6 +1,6 @@
 """Adapts a remedy to the current state: drops disruptive steps if the trouble is over, or marks those that restore service."""
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.claim_subjects import affected_nodes, affected_resources
 from ha_report.diagnosis.impact.corrected_parameters import is_needless_change, without_needless_changes
@@ -15,20 +15,20 @@ _STOPS = lazy_compile(r" (?:stop|disable|Stopped)\b")  # other commands that int
 _RESTARTS = lazy_compile(r" (?:--)?restart\b")
 
 
-def adjust_if_over(incident: Incident, finding: Finding) -> Finding:
+def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
     """If the trouble is over, say by when, and drop the disruptive steps.  Otherwise drop only those that are done."""
     end_us = finding.claim.over_us
     if end_us is None:
-        return finding._replace(remedy=without_needless_changes(incident, finding))
+        return finding._replace(remedy=without_needless_changes(data, finding))
     outcome = Phrase("over by {time}", time=format_time(end_us))
-    return finding._replace(outcome=outcome, remedy=_harmless_steps(incident, finding))
+    return finding._replace(outcome=outcome, remedy=_harmless_steps(data, finding))
 
 
-def _harmless_steps(incident: Incident, finding: Finding) -> tuple[str, ...]:
+def _harmless_steps(data: ClusterData, finding: Finding) -> tuple[str, ...]:
     """Return the steps before the first that is drastic or already done: those after it rely on it."""
     steps = finding.remedy
     for index, step in enumerate(steps):
-        if isinstance(step, Command) and (_is_drastic(step) or is_needless_change(incident, finding, step)):
+        if isinstance(step, Command) and (_is_drastic(step) or is_needless_change(data, finding, step)):
             return steps[: max((n for n in range(index) if not isinstance(steps[n], Command)), default=0)]
     return steps
 
@@ -38,14 +38,14 @@ def _is_drastic(command: Command) -> bool:
     return command.effect in ("destroys", "powers off") or bool(stops or _RESTARTS.search(command))
 
 
-def with_restoring_steps(incident: Incident, finding: Finding) -> Finding:
+def with_restoring_steps(data: ClusterData, finding: Finding) -> Finding:
     """Mark the steps of a remedy that restore service, if an affected resource or node is still down."""
     if finding.claim.over_us is not None or finding.claim.is_about_future or not finding.remedy:
         return finding
-    is_impaired = not affected_resources(incident, finding).isdisjoint(impaired_resources(incident))
+    is_impaired = not affected_resources(data, finding).isdisjoint(impaired_resources(data))
     if is_impaired and finding.claim.topic is Topic.HELD_BACK:  # nothing is broken, so there is nothing to fix
         return finding._replace(restore=finding.remedy)
-    has_node_down = any(is_node_up(incident, node) is False for node in affected_nodes(incident, finding))
+    has_node_down = any(is_node_up(data, node) is False for node in affected_nodes(data, finding))
     commands = (line for line in finding.remedy if isinstance(line, Command))
     restore = (line for line in commands if (is_impaired and line.resumes) or (has_node_down and line.starts_node))
     return finding._replace(restore=tuple(restore))

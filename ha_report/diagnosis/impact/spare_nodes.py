@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection, Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import CLONES, failure_timeout_of, parents_of, properties_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import OcfRc
@@ -27,65 +27,61 @@ _DATA_AGENTS = lazy_compile(  # agents of storage and databases (resource-agents
 )
 
 
-def active_nodes(incident: Incident) -> list[str]:
+def active_nodes(data: ClusterData) -> list[str]:
     """Return the nodes that may run resources when the files end."""
     return [
         node.name
-        for node in incident.nodes
+        for node in data.nodes
         if "ping" not in node.roles
-        and is_node_up(incident, node.name)
+        and is_node_up(data, node.name)
         and not node.lowercase_state.startswith(_PASSIVE_STATES)
     ]
 
 
-def failover_limit_parts(incident: Incident, failure: Failure) -> Iterator[Part]:
+def failover_limit_parts(data: ClusterData, failure: Failure) -> Iterator[Part]:
     """Yield what keeps a failed resource off the other nodes."""
     if failure.rc == OcfRc.NOT_CONFIGURED:
         yield Part(Aspect.MEANING, Phrase("The cluster treats this error as fatal, and tries no other node."))
-    yield from (Part(Aspect.MEANING, sentence) for sentence in no_spare_warning(incident, failure))
-    if blocking := obstacles(incident).get(failure.resource):
+    yield from (Part(Aspect.MEANING, sentence) for sentence in no_spare_warning(data, failure))
+    if blocking := obstacles(data).get(failure.resource):
         for reason in why_no_failover(blocking):
-            yield Part(Aspect.MEANING, reason.text + ".", quotes(incident, blocking.sources([reason])))
+            yield Part(Aspect.MEANING, reason.text + ".", quotes(data, blocking.sources([reason])))
 
 
-def workaround_steps(incident: Incident, failure: Failure, faulty_nodes: Collection[str]) -> tuple[str, ...]:
+def workaround_steps(data: ClusterData, failure: Failure, faulty_nodes: Collection[str]) -> tuple[str, ...]:
     """Return steps to start a stopped resource on a healthy node, by ending that node's standby or ban."""
-    is_stopped = resource_location(incident, failure.resource).nowhere and failure.operation not in (
+    is_stopped = resource_location(data, failure.resource).nowhere and failure.operation not in (
         "demote",
         "promote",
     )
-    usable = [node for node in incident.nodes if is_stopped and node.name not in faulty_nodes]
+    usable = [node for node in data.nodes if is_stopped and node.name not in faulty_nodes]
     standby = [node.name for node in usable if node.is_in_standby]
-    blocking = obstacles(incident).get(failure.resource)
+    blocking = obstacles(data).get(failure.resource)
     reasons = why_no_failover(blocking) if blocking else ()
     bans = [reason for reason in reasons if reason.kind == "left-by-move" and reason.node not in faulty_nodes]
-    return tuple(steps_to_end_standby(incident, failure, standby)) or tuple(steps_to_lift_ban(incident, failure, bans))
+    return tuple(steps_to_end_standby(data, failure, standby)) or tuple(steps_to_lift_ban(data, failure, bans))
 
 
-def no_spare_warning(incident: Incident, failure: Failure) -> Iterator[str]:
+def no_spare_warning(data: ClusterData, failure: Failure) -> Iterator[str]:
     """Yield a warning if a running resource has no node to fail over to until its failed start is fixed.
 
     A failed start bans a resource from a node until a clean-up, unless start-failure-is-fatal is off (Pacemaker Explained).
     """
-    name, running = failure.resource, resource_location(incident, failure.resource).running
-    is_clone = any(parent.kind in CLONES for parent in parents_of(incident, name))
-    expires = failure_timeout_of(incident, name) or properties_of(incident).get("start-failure-is-fatal") == "false"
-    if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_cleaned_up(incident, failure):
+    name, running = failure.resource, resource_location(data, failure.resource).running
+    is_clone = any(parent.kind in CLONES for parent in parents_of(data, name))
+    expires = failure_timeout_of(data, name) or properties_of(data).get("start-failure-is-fatal") == "false"
+    if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_cleaned_up(data, failure):
         return
-    spares = (failures_at(incident, name, node) for node in active_nodes(incident) if node not in running)
+    spares = (failures_at(data, name, node) for node in active_nodes(data) if node not in running)
     have_failed = all(any(other.operation == "start" for other in node_failures) for node_failures in spares)
-    if len(incident.nodes) > 1 and failure.node not in running and have_failed:
+    if len(data.nodes) > 1 and failure.node not in running and have_failed:
         yield Phrase("No other node can take it over until the failure is fixed.")
 
 
-def steps_to_end_standby(incident: Incident, failure: Failure, standby: list[str]) -> Iterator[str]:
+def steps_to_end_standby(data: ClusterData, failure: Failure, standby: list[str]) -> Iterator[str]:
     """Yield the workaround of using a node that an administrator put in standby, unless the resource fails there, too."""
     node = next(
-        (
-            name
-            for name in standby
-            if _may_start(incident, failure, name) and not _is_in_standby_after_failure(incident, name)
-        ),
+        (name for name in standby if _may_start(data, failure, name) and not _is_in_standby_after_failure(data, name)),
         None,
     )
     if node is None:
@@ -96,13 +92,13 @@ def steps_to_end_standby(incident: Incident, failure: Failure, standby: list[str
         intact=_intact_data_clause(failure),
         resource=failure.resource,
     )
-    yield from node_command(incident, "unstandby", node)
+    yield from node_command(data, "unstandby", node)
 
 
-def steps_to_lift_ban(incident: Incident, failure: Failure, bans: list[Reason]) -> Iterator[str]:
+def steps_to_lift_ban(data: ClusterData, failure: Failure, bans: list[Reason]) -> Iterator[str]:
     """Yield the workaround of using a node from which a manual move banned the resource."""
-    active = active_nodes(incident)
-    usable = (ban for ban in bans if ban.node and ban.node in active and _may_start(incident, failure, ban.node))
+    active = active_nodes(data)
+    usable = (ban for ban in bans if ban.node and ban.node in active and _may_start(data, failure, ban.node))
     if (ban := next(usable, None)) and ban.resource:
         yield Phrase(
             "Remove the ban from {node} if its reason is gone{intact}. The cluster can then start {resource} there:",
@@ -110,18 +106,17 @@ def steps_to_lift_ban(incident: Incident, failure: Failure, bans: list[Reason]) 
             intact=_intact_data_clause(failure),
             resource=failure.resource,
         )
-        yield clear_bans(incident, ban.resource)
+        yield clear_bans(data, ban.resource)
 
 
-def _may_start(incident: Incident, failure: Failure, node: str) -> bool:
+def _may_start(data: ClusterData, failure: Failure, node: str) -> bool:
     """Say whether a failed resource has no known obstacle to starting on another node."""
     has_failed = any(
-        not is_cleaned_up(incident, other)
-        or (other.operation != "monitor" and trouble_of_failure(incident, other).lasts)
-        for other in failures_at(incident, failure.resource, node)
+        not is_cleaned_up(data, other) or (other.operation != "monitor" and trouble_of_failure(data, other).lasts)
+        for other in failures_at(data, failure.resource, node)
     )
     is_fatal = failure.rc == OcfRc.NOT_CONFIGURED  # which counts for all nodes
-    return not (has_failed or is_fatal or any(fault.rc for fault in start_faults(incident, failure.resource, node)))
+    return not (has_failed or is_fatal or any(fault.rc for fault in start_faults(data, failure.resource, node)))
 
 
 def _intact_data_clause(failure: Failure) -> str:
@@ -131,6 +126,6 @@ def _intact_data_clause(failure: Failure) -> str:
     return ""
 
 
-def _is_in_standby_after_failure(incident: Incident, name: str) -> bool:
+def _is_in_standby_after_failure(data: ClusterData, name: str) -> bool:
     """Say whether the cluster itself put a node in standby, because of on-fail=standby."""
-    return any(node.name == name and "on-fail" in node.lowercase_state for node in incident.nodes)
+    return any(node.name == name and "on-fail" in node.lowercase_state for node in data.nodes)

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from ha_report.cluster.changes.model import Change
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.operations.model import Failure
 from ha_report.evidence.activities import changes_on_node
 from ha_report.history.run_intervals import run_intervals_of
@@ -12,12 +12,12 @@ from ha_report.wording.phrases import listed
 
 
 def untested_repair_step(
-    incident: Incident, failure: Failure, restarted: Collection[str], untried: Collection[str]
+    data: ClusterData, failure: Failure, restarted: Collection[str], untried: Collection[str]
 ) -> str:
     """Return the step for the `untried` nodes: to repeat the repair or, if the logs show it there, to test it."""
     words = {"resource": failure.resource, "nodes": listed(sorted(restarted)), "others": listed(sorted(untried))}
-    repairs = _changes_before_restart(incident, failure, restarted)
-    if repairs and all(_were_repeated(incident, failure, repairs, node) for node in untried):
+    repairs = _changes_before_restart(data, failure, restarted)
+    if repairs and all(_were_repeated(data, failure, repairs, node) for node in untried):
         return Phrase(
             "{resource} has since started on {nodes}. Plan a test on {others}, where the logs show the same: {change}.",
             change=repairs[-1].what,
@@ -29,19 +29,19 @@ def untested_repair_step(
     )
 
 
-def _changes_before_restart(incident: Incident, failure: Failure, restarted: Collection[str]) -> list[Change]:
+def _changes_before_restart(data: ClusterData, failure: Failure, restarted: Collection[str]) -> list[Change]:
     """Return what was changed between a failure and the resource's next run, on the node of that run."""
     if failure.time_us is None:
         return []
-    for run in run_intervals_of(incident, failure.resource):
+    for run in run_intervals_of(data, failure.resource):
         if run.node and run.node in restarted and run.begin_us > failure.time_us:
-            changes = changes_on_node(incident, run.node)
+            changes = changes_on_node(data, run.node)
             return [change for change in changes if failure.time_us < change.time_us <= run.begin_us]
     return []
 
 
-def _were_repeated(incident: Incident, failure: Failure, repairs: list[Change], node: str) -> bool:
+def _were_repeated(data: ClusterData, failure: Failure, repairs: list[Change], node: str) -> bool:
     if failure.time_us is None:
         return False
-    later = (change for change in changes_on_node(incident, node) if change.time_us > failure.time_us)
+    later = (change for change in changes_on_node(data, node) if change.time_us > failure.time_us)
     return {change.what for change in repairs} <= {change.what for change in later}

@@ -58,7 +58,7 @@ def probe_access(inquiry: Inquiry, path: str, wanted: str, accounts: tuple[str, 
     known = service_account(inquiry)
     name = known.name if known else "root"
     peer_account, account = accounts or (name, name)
-    made = {need.thing for need in needs_of(inquiry.incident, inquiry.node, inquiry.resource, "made")}
+    made = {need.thing for need in needs_of(inquiry.data, inquiry.node, inquiry.resource, "made")}
     answers = []
     for status, letter in _permissions_on_the_way(inquiry, path, wanted):
         answers.append(_is_allowed(inquiry, inquiry.node, account, status.path, letter))
@@ -108,7 +108,7 @@ def _is_allowed(inquiry: Inquiry, node: str, account: str, path: str, letter: st
     status = inquiry.status(path, node)
     if status is None or not status.exists:
         return None
-    if tested := need_tests_on(inquiry.incident, node).access(path, account):
+    if tested := need_tests_on(inquiry.data, node).access(path, account):
         return letter in tested
     if letter == "w" and read_only_mount_fault(inquiry._replace(node=node), path):
         return False
@@ -117,7 +117,7 @@ def _is_allowed(inquiry: Inquiry, node: str, account: str, path: str, letter: st
 
 def _account(inquiry: Inquiry, node: str, name: str, status: PathStatus) -> Account:
     assumed = Account(name, exists=True, source=status.source, uid=0 if name == "root" else None)
-    return account_of(inquiry.incident, node, name) or assumed
+    return account_of(inquiry.data, node, name) or assumed
 
 
 def _mount_option_fault(inquiry: Inquiry, status: PathStatus, letter: str) -> Fault | None:
@@ -149,7 +149,7 @@ def _denial_fault(inquiry: Inquiry, name: str, status: PathStatus, letter: str) 
         fault = _group_membership_fault(inquiry, name, status.group, path)
     is_new = fault is not None or inquiry.has_changed(status)
     fault = fault or _rights_fault(inquiry, path, title, (), tuple(_grant_steps(inquiry, account, status, letter)))
-    fact = inquiry.fact(sentence, need_tests_on(inquiry.incident, inquiry.node).source(path, name), status.source)
+    fact = inquiry.fact(sentence, need_tests_on(inquiry.data, inquiry.node).source(path, name), status.source)
     return fault._replace(confidence=POSSIBLE, parts=(fact, *fault.parts), kind="no-access", is_new=is_new)
 
 
@@ -222,9 +222,9 @@ def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:
     if account is None or account.uid == 0:
         return None
     paths = [path for message in inquiry.messages for path in message.paths]
-    entry_groups = system_of(inquiry.incident, inquiry.node).folder_entries  # one for each owner and mode
+    entry_groups = system_of(inquiry.data, inquiry.node).folder_entries  # one for each owner and mode
     for entry_group in entry_groups:
-        folder = status_of(inquiry.incident, inquiry.node, entry_group.folder)
+        folder = status_of(inquiry.data, inquiry.node, entry_group.folder)
         is_relevant = any(is_below(path, entry_group.folder) for path in paths) or not paths
         if (
             is_relevant
@@ -260,16 +260,16 @@ def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:
 @per_inquiry  # called for every path in the configuration
 def service_account(inquiry: Inquiry) -> Account | None:
     """Return the account under which the service runs: by a parameter, its unit or its configuration, else by its name."""
-    incident, node = inquiry.incident, inquiry.node
-    settings = {**defaults_of(incident, inquiry.trouble), **inquiry.parameters}
+    data, node = inquiry.data, inquiry.node
+    settings = {**defaults_of(data, inquiry.trouble), **inquiry.parameters}
     names = [value for name, value in settings.items() if value and ACCOUNT_PARAMETER.search(name)]
     if unit := unit_name(inquiry.trouble.agent):
-        names += [user.value for user in unit_on(incident, node, unit).all("User")[-1:] if user.value]
+        names += [user.value for user in unit_on(data, node, unit).all("User")[-1:] if user.value]
     names += [match[1] for line in service_lines(inquiry) if (match := _RUNS_AS.fullmatch(line.text))]
-    owners = {status.owner: status for status in statuses_of(incident, node).values()}
+    owners = {status.owner: status for status in statuses_of(data, node).values()}
     by_name = sorted(inquiry.service_names & owners.keys() - {"root"}) if inquiry.trouble.failure else []
     for name in dict.fromkeys(names or by_name):
-        account = account_of(incident, node, name)
+        account = account_of(data, node, name)
         if account is None and name in owners:
             return Account(name, exists=True, source=owners[name].source, uid=0 if name == "root" else None)
         if account and account.exists:
@@ -279,11 +279,11 @@ def service_account(inquiry: Inquiry) -> Account | None:
 
 def _group_membership_fault(inquiry: Inquiry, name: str, group: str, path: str) -> Fault | None:
     """Return a fault if an account lacks the group of a path, but has it on a peer."""
-    account = account_of(inquiry.incident, inquiry.node, name)
+    account = account_of(inquiry.data, inquiry.node, name)
     if account is None or not account.groups or group in account.groups:
         return None
     for peer in inquiry.peers:
-        if (other := account_of(inquiry.incident, peer, name)) and group in other.groups:
+        if (other := account_of(inquiry.data, peer, name)) and group in other.groups:
             words = {"account": name, "group": group, "path": path, "node": inquiry.node, "peer": peer}
             title = Phrase("the permissions of {path} deny {account} access", **words)
             differs = Phrase("{account} is in the group {group} on {peer}, but not on {node}.", **words)
@@ -296,11 +296,11 @@ def _group_membership_fault(inquiry: Inquiry, name: str, group: str, path: str) 
 
 def _uid_mismatch_fault(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
     """Return a fault if a path is on shared storage and the account has a different UID on another node."""
-    incident = inquiry.incident
-    if not provider_of(incident, path, inquiry.resource):
+    data = inquiry.data
+    if not provider_of(data, path, inquiry.resource):
         return None
-    for node in cluster_nodes(incident):
-        other = account_of(incident, node, account.name)
+    for node in cluster_nodes(data):
+        other = account_of(data, node, account.name)
         if other and None not in (other.uid, account.uid) and other.uid != account.uid:
             words = {"account": account.name, "node": inquiry.node, "peer": node, "path": path}
             numbers = {"own": str(account.uid), "other": str(other.uid)}

@@ -50,7 +50,7 @@ def _route_fault(inquiry: Inquiry, ip: Ip, confidence: Confidence) -> Fault | No
 
 
 def _whole_network(inquiry: Inquiry) -> NodeNetwork | None:
-    network = network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
+    network = network_at(inquiry.data, inquiry.node, inquiry.trouble.time_us)
     if network and network.is_whole and network.routes:
         return network
     return None
@@ -58,21 +58,21 @@ def _whole_network(inquiry: Inquiry) -> NodeNetwork | None:
 
 def probe_name(inquiry: Inquiry, name: str) -> ProbeResult:
     """Probe whether a host name resolves as on a peer, by the collector's test or else by /etc/hosts."""
-    incident, node = inquiry.incident, inquiry.node
-    tested = need_tests_on(incident, node).row("address", name)
+    data, node = inquiry.data, inquiry.node
+    tested = need_tests_on(data, node).row("address", name)
     if tested and ip_of(tested.word(1)):
         return sound(tested.source)
-    if own := host_entry(incident, node, name):
+    if own := host_entry(data, node, name):
         return sound(own.source)
     for peer in inquiry.peers:
         words = {"name": name, "node": node, "peer": peer}
-        entry, good = host_entry(incident, peer, name), need_tests_on(incident, peer).row("address", name)
+        entry, good = host_entry(data, peer, name), need_tests_on(data, peer).row("address", name)
         if tested and good and ip_of(good.word(1)):
             differs = Phrase(
                 "{name} resolves to {good} on {peer}, but does not resolve on {node}.", good=good.word(1), **words
             )
             part = inquiry.difference(differs, tested.source, good.source)
-        elif entry and system_of(incident, node).hosts and name.partition(".")[0] != peer:
+        elif entry and system_of(data, node).hosts and name.partition(".")[0] != peer:
             part = inquiry.difference(
                 Phrase("{name} is in /etc/hosts on {peer}, but not on {node}.", **words), entry.source
             )
@@ -92,15 +92,15 @@ def probe_name(inquiry: Inquiry, name: str) -> ProbeResult:
 
 def _resource_with_address(inquiry: Inquiry, ip: Ip) -> ConfiguredResource | None:
     names = dict.fromkeys(
-        resource.id for configuration in configurations(inquiry.incident) for resource in configuration.resources
+        resource.id for configuration in configurations(inquiry.data) for resource in configuration.resources
     )
-    latest = filter(None, (resource_of(inquiry.incident, name) for name in names))
+    latest = filter(None, (resource_of(inquiry.data, name) for name in names))
     return next((resource for resource in latest if ip_of(resource.parameters.get("ip")) == ip), None)
 
 
 def probe_address(inquiry: Inquiry, ip: Ip) -> ProbeResult:
     """Probe whether a service can listen on an address: the node has it, or the cluster adds it first."""
-    incident, network = inquiry.incident, network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
+    data, network = inquiry.data, network_at(inquiry.data, inquiry.node, inquiry.trouble.time_us)
     if network is None or not (network.is_whole and network.addresses):
         return NOT_KNOWN
     if assigned := network.find_address(str(ip)):
@@ -121,22 +121,22 @@ def probe_address(inquiry: Inquiry, ip: Ip) -> ProbeResult:
     step = Phrase(
         "Have {owner} start before {resource}, on the same node. These are the constraints:", owner=owner.id, **words
     )
-    fix = step, constraints_of(incident, inquiry.resource)
+    fix = step, constraints_of(data, inquiry.resource)
     return broken(Fault(POSSIBLE, str(ip), title, parts=(inquiry.fact(fact, owner.source),), fix=fix))
 
 
 def _starts_first(inquiry: Inquiry, owner: ConfiguredResource) -> bool:
     """Say whether a resource was running on the node when the trouble began, or constraints make sure of that."""
     if period := inquiry.trouble.period:
-        runs = (run for run in run_intervals_of(inquiry.incident, owner.id) if run.node == inquiry.node)
+        runs = (run for run in run_intervals_of(inquiry.data, owner.id) if run.node == inquiry.node)
         if any(run.begin_us < period.begin_us <= (run.end_us or period.begin_us) for run in runs):
             return True
-    return all(is_linked(inquiry.incident, kind, inquiry.resource, owner.id) for kind in ("order", "colocation"))
+    return all(is_linked(inquiry.data, kind, inquiry.resource, owner.id) for kind in ("order", "colocation"))
 
 
 def _destinations(inquiry: Inquiry, text: Message) -> Iterator[Ip]:
     yield from text.addresses
-    entries = filter(None, (host_entry(inquiry.incident, inquiry.node, name) for name in text.names))
+    entries = filter(None, (host_entry(inquiry.data, inquiry.node, name) for name in text.names))
     yield from (ip for entry in entries if (ip := ip_of(entry.address)) and not ip.is_loopback)
 
 
@@ -174,7 +174,7 @@ def probe_route(inquiry: Inquiry, ip: Ip) -> ProbeResult:
 
 def _routes_of_peers(inquiry: Inquiry, ip: Ip) -> Iterator[tuple[str, Route]]:
     for peer in inquiry.peers:
-        network = network_at(inquiry.incident, peer, inquiry.trouble.time_us)
+        network = network_at(inquiry.data, peer, inquiry.trouble.time_us)
         if network and (route := route_to(network, ip)) and route in routes_to_others(network):
             yield peer, route
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import linked_resources
 from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.config.lookups import agent_of, agent_type, is_user_service, parents_of, resource_of
@@ -42,13 +42,13 @@ _AGENTS_WITHOUT_SIDE_EFFECTS = frozenset(
 )
 
 
-@per_incident
-def start_faults(incident: Incident, resource: str, node: str, time_us: int | None = None) -> tuple[Fault, ...]:
+@per_cluster
+def start_faults(data: ClusterData, resource: str, node: str, time_us: int | None = None) -> tuple[Fault, ...]:
     """Return the faults that would prevent a primitive from starting on a node, using the files nearest to `time_us`.
 
     A fault has an `rc` if the start is certain to fail.  Without its agent, nothing else matters.
     """
-    if (inquiry := inquiry_into(incident, resource, node, time_us)) is None:
+    if (inquiry := inquiry_into(data, resource, node, time_us)) is None:
         return ()
     if fault := agent_fault(inquiry):
         return (fault,)
@@ -60,21 +60,21 @@ def start_faults(incident: Incident, resource: str, node: str, time_us: int | No
     return uncertain_if_provided(inquiry, [fault for fault in faults if fault])
 
 
-def inquiry_into(incident: Incident, resource: str, node: str, time_us: int | None = None) -> Inquiry | None:
+def inquiry_into(data: ClusterData, resource: str, node: str, time_us: int | None = None) -> Inquiry | None:
     """Build the inquiry for starting a primitive on a node; None if its parameters there are not known."""
-    configured = resource_of(incident, resource)
-    parameters = _parameters_on_node(incident, configured, node) if configured else None
+    configured = resource_of(data, resource)
+    parameters = _parameters_on_node(data, configured, node) if configured else None
     if configured is None or parameters is None:
         return None
     trouble = Trouble(TroubleKind.OPERATION, resource, node, time_us, agent=configured.agent, named=parameters)
-    active_nodes = tuple(other for other in resource_location(incident, resource).running if other != node)
-    peers = active_nodes or tuple(other for other in cluster_nodes(incident) if other != node)
-    return Inquiry(incident, trouble, node, peers, messages=(), context=())
+    active_nodes = tuple(other for other in resource_location(data, resource).running if other != node)
+    peers = active_nodes or tuple(other for other in cluster_nodes(data) if other != node)
+    return Inquiry(data, trouble, node, peers, messages=(), context=())
 
 
 def runs_elsewhere(inquiry: Inquiry) -> bool:
     """Say whether the resource runs on the first peer."""
-    return any(peer in resource_location(inquiry.incident, inquiry.resource).running for peer in inquiry.peers[:1])
+    return any(peer in resource_location(inquiry.data, inquiry.resource).running for peer in inquiry.peers[:1])
 
 
 def uncertain_if_provided(inquiry: Inquiry, faults: list[Fault]) -> tuple[Fault, ...]:
@@ -90,20 +90,20 @@ def may_come_with_storage(inquiry: Inquiry, path: str) -> bool:
     return "Filesystem" in agents and not is_below(path, "/usr", "/bin", "/sbin")
 
 
-def start_proof(incident: Incident, resource: str, fault: Fault) -> tuple[Source, ...]:
+def start_proof(data: ClusterData, resource: str, fault: Fault) -> tuple[Source, ...]:
     """Return the line of the parameter that names the faulty thing, and the lines that show the fault."""
-    configured = resource_of(incident, resource)
+    configured = resource_of(data, resource)
     parameter_source = configured.parameter_sources.get(fault.parameter) if configured and fault.parameter else None
     fault_sources = (Source(line.file, line.line) for part in fault.parts for line in part.proof)
     return tuple(filter(None, (parameter_source, *fault_sources)))
 
 
-def _parameters_on_node(incident: Incident, resource: ConfiguredResource, node: str) -> dict[str, str] | None:
+def _parameters_on_node(data: ClusterData, resource: ConfiguredResource, node: str) -> dict[str, str] | None:
     """Return the parameters on a node, including inherited ones; None if they depend on rules and there is no CIB."""
     if not resource.by_rule:
-        levels = (*reversed(parents_of(incident, resource.id)), resource)
+        levels = (*reversed(parents_of(data, resource.id)), resource)
         return {name: value for level in levels for name, value in level.parameters.items()}
-    if (cib := latest_cib(incident)) is None:
+    if (cib := latest_cib(data)) is None:
         return None
     instance, host = (
         cib.cluster.resource(resource.id) or cib.cluster.resource(f"{resource.id}:0"),
@@ -116,11 +116,9 @@ def _parameters_on_node(incident: Incident, resource: ConfiguredResource, node: 
 
 def _linked_agents(inquiry: Inquiry, kind: str) -> set[str | None]:
     """Return the agents of the primitives that start before the resource ("order"), or run with it ("colocation")."""
-    incident = inquiry.incident
-    others = (name for name in linked_resources(incident, kind, inquiry.resource) if name != inquiry.resource)
-    return {
-        agent_type(agent) for name in others if (agent := agent_of(incident, name)) and is_user_service(incident, name)
-    }
+    data = inquiry.data
+    others = (name for name in linked_resources(data, kind, inquiry.resource) if name != inquiry.resource)
+    return {agent_type(agent) for name in others if (agent := agent_of(data, name)) and is_user_service(data, name)}
 
 
 def _parameter_faults(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault | None]:
@@ -130,7 +128,7 @@ def _parameter_faults(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault |
     """
     configured = inquiry.trouble.named
     is_stock_agent = inquiry.trouble.has_agent_of("ocf:heartbeat")
-    for name, value in {**defaults_of(inquiry.incident, inquiry.trouble), **configured}.items():
+    for name, value in {**defaults_of(inquiry.data, inquiry.trouble), **configured}.items():
         faults: list[Fault | None] = []
         if value.startswith("/"):
             is_needed = (
@@ -154,14 +152,14 @@ def _parameter_faults(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault |
 def _path_faults(
     inquiry: Inquiry, name: str, path: str, *, is_needed: bool, is_running: bool
 ) -> Iterator[Fault | None]:
-    incident = inquiry.incident
-    peer_status = next(filter(None, (status_of(incident, peer, path) for peer in inquiry.peers)), None)
+    data = inquiry.data
+    peer_status = next(filter(None, (status_of(data, peer, path) for peer in inquiry.peers)), None)
     is_disk = (
         peer_status is not None
         and peer_status.kind == "block device"
         and _linked_agents(inquiry, "order") <= {*ADDRESS_AGENTS}
     )
-    is_provided_at_run_time = is_below(path, *cluster_mounts(incident), *cluster_links(incident)) or (
+    is_provided_at_run_time = is_below(path, *cluster_mounts(data), *cluster_links(data)) or (
         is_volatile(path) and not is_disk
     )
     is_expected = peer_status.exists if peer_status else is_needed

@@ -38,7 +38,7 @@ def probe_file_system(inquiry: Inquiry, path: str) -> ProbeResult:
     disk = max(disks, key=lambda disk: (len(disk.mount), disk.used_percent), default=None)
     if disk is None:
         return NOT_KNOWN
-    mount = mount_of(inquiry.incident, inquiry.node, path)
+    mount = mount_of(inquiry.data, inquiry.node, path)
     threshold = NEARLY_FULL_PERCENT if inquiry.reports(Error.NO_SPACE) else _FULL_PERCENT
     if disk.used_percent < threshold or (mount and "ro" in mount.options):  # images are always full
         return sound(disk.source)
@@ -47,9 +47,7 @@ def probe_file_system(inquiry: Inquiry, path: str) -> ProbeResult:
 
 def disks_of(inquiry: Inquiry) -> list[FileSystem]:
     """Return what df showed on the node."""
-    return [
-        disk for node, facts in machine_facts(inquiry.incident) if node == inquiry.node for disk in facts.file_systems
-    ]
+    return [disk for node, facts in machine_facts(inquiry.data) if node == inquiry.node for disk in facts.file_systems]
 
 
 def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
@@ -58,7 +56,7 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
     if all(disk.used_percent < NEARLY_FULL_PERCENT for disk in disks):
         return
     paths = [(confidence, path) for confidence, text in inquiry.texts(Error.NO_SPACE) for path in text.paths]
-    needs = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "writes", "names", "made")
+    needs = needs_of(inquiry.data, inquiry.node, inquiry.resource, "writes", "names", "made")
     written = {need.word(0) for need in needs if not has_fixed_content(need.word(0))}
     paths += [(POSSIBLE, path) for path in sorted(written)]
     if any(Error.NO_SPACE in message.errors and not message.paths for message in inquiry.messages):
@@ -82,7 +80,7 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
 def _with_largest_directory(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
     """Return a fault with the deepest directory that holds more than half of what is used."""
     heading = f"inodes {disk.mount}" if disk.of_inodes else f"space {disk.mount}"
-    lines = gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get(heading, [])
+    lines = gathered_sections(inquiry.data, inquiry.node, "culprits.txt").get(heading, [])
     sizes = [(int(match[1]), match[2], line) for line in lines if (match := _USAGE.fullmatch(line.text))]
     total = next((size for size, path, _ in sizes if path == disk.mount), 0)
     large = [entry for entry in sizes if entry[1] != disk.mount and 0 < total < 2 * entry[0]]
@@ -115,7 +113,7 @@ def _failed_tasks(inquiry: Inquiry) -> Iterator[tuple[str, str, ProgramMessage]]
     if not folders or (end_us := inquiry.trouble.time_us) is None:
         return
     for line in messages_in(
-        inquiry.incident, inquiry.trouble, inquiry.node, TimeRange(end_us - DISK_FULL_LOOK_BACK, end_us)
+        inquiry.data, inquiry.trouble, inquiry.node, TimeRange(end_us - DISK_FULL_LOOK_BACK, end_us)
     ):
         if (
             line.origin is MessageOrigin.SERVICE
@@ -155,14 +153,14 @@ def _no_space_fault(inquiry: Inquiry, disk: FileSystem) -> Fault:
 
 def noexec_mount_fault(inquiry: Inquiry, path: str) -> Fault | None:
     """Return a fault if a program is on a noexec file system, even one that the cluster has since unmounted."""
-    incident = inquiry.incident
-    provider, mount = provider_of(incident, path, inquiry.resource), _real_mount(inquiry, path)
+    data = inquiry.data
+    provider, mount = provider_of(data, path, inquiry.resource), _real_mount(inquiry, path)
     options = provider.parameters.get("options", "").split(",") if provider else []
     if provider and "noexec" in options:
         directory, source = provider.parameters.get("directory", ""), provider.parameter_sources.get("options")
         others = ",".join(option for option in options if option != "noexec") or "defaults"
         step = Phrase("Remove noexec from the options of {resource}:", resource=provider.id)
-        fix = step, *set_parameter(incident, provider.id, "options", others)
+        fix = step, *set_parameter(data, provider.id, "options", others)
     elif mount and "noexec" in mount.options and not provider:
         directory, source = mount.directory, mount.source
         words = {"path": path, "node": inquiry.node, "mount": directory}
@@ -191,18 +189,18 @@ def read_only_mount_fault(inquiry: Inquiry, path: str) -> Fault | None:
 
 
 def _real_mount(inquiry: Inquiry, path: str) -> Mount | None:
-    return mount_of(inquiry.incident, inquiry.node, need_tests_on(inquiry.incident, inquiry.node).real_path(path))
+    return mount_of(inquiry.data, inquiry.node, need_tests_on(inquiry.data, inquiry.node).real_path(path))
 
 
 def probe_mount(inquiry: Inquiry, path: str) -> ProbeResult:
     """Probe whether the file systems that /etc/fstab has for a path are mounted."""
-    facts = system_of(inquiry.incident, inquiry.node)
+    facts = system_of(inquiry.data, inquiry.node)
     if not (path and facts.fstab and facts.mounts):
         return NOT_KNOWN
     mounted = {PurePosixPath(mount.directory) for mount in facts.mounts}
     enclosing = (mount for mount in facts.fstab if is_below(path, mount.directory) and "noauto" not in mount.options)
     missing = next((mount for mount in enclosing if PurePosixPath(mount.directory) not in mounted), None)
-    if missing is None or provider_of(inquiry.incident, path, inquiry.resource):
+    if missing is None or provider_of(inquiry.data, path, inquiry.resource):
         return sound()
     words = {"path": path, "mount": missing.directory, "node": inquiry.node}
     fact = inquiry.fact(Phrase("/etc/fstab of {node} has {mount}, but it is not mounted.", **words), missing.source)

@@ -6,7 +6,7 @@ from types import MappingProxyType
 from typing import NamedTuple, TypeVar
 
 from ha_report.cluster.changes.earlier_settings import resource_at
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import Source
@@ -89,7 +89,7 @@ class TestResult(NamedTuple):
 class Inquiry(NamedTuple):
     """A trouble, and the node on which its cause is looked for."""
 
-    incident: Incident
+    data: ClusterData
     trouble: Trouble
     node: str
     peers: tuple[str, ...] = ()  # nodes without this failure, those where the resource ran first
@@ -110,7 +110,7 @@ class Inquiry(NamedTuple):
     @property
     def unit(self) -> Unit:
         """The service's unit on this node; without a name or settings if it has none."""
-        return unit_on(self.incident, self.node, unit_name(self.trouble.agent) or "")
+        return unit_on(self.data, self.node, unit_name(self.trouble.agent) or "")
 
     @property
     def resource(self) -> str:
@@ -121,7 +121,7 @@ class Inquiry(NamedTuple):
     def configured(self) -> ConfiguredResource | None:
         """The resource as it was configured when it failed; for a start that has yet to be tried, as it is now."""
         time_us = self.trouble.time_us if self.trouble.failure else None
-        return resource_at(self.incident, self.resource, time_us)
+        return resource_at(self.data, self.resource, time_us)
 
     @property
     def parameters(self) -> Mapping[str, str]:
@@ -137,7 +137,7 @@ class Inquiry(NamedTuple):
     @property
     def last_good_start_us(self) -> int:
         """When the resource last started successfully on this node; 0 if it never did."""
-        return last_good_start(self.incident, self.resource, self.node, self.trouble.time_us) or 0
+        return last_good_start(self.data, self.resource, self.node, self.trouble.time_us) or 0
 
     def is_unchanged(self, status: PathStatus) -> bool:
         """Say whether a path is unchanged since the resource's last successful start."""
@@ -146,7 +146,7 @@ class Inquiry(NamedTuple):
     def has_changed(self, status: PathStatus) -> bool:
         """Say whether a path changed before the trouble, and after the resource had first started on any node."""
         failed_us, changed_us = self.trouble.time_us, status.changed_us or status.modified_us
-        runs = run_intervals_of(self.incident, self.resource)
+        runs = run_intervals_of(self.data, self.resource)
         if failed_us is None or changed_us is None or not runs:
             return False
         margin_us = SECOND if runs[0].first.is_exact else RECENT_CHANGE
@@ -156,13 +156,13 @@ class Inquiry(NamedTuple):
     @property
     def working_peer(self) -> str | None:
         """Another node on which the resource runs."""
-        running = resource_location(self.incident, self.resource).running
+        running = resource_location(self.data, self.resource).running
         return next((peer for peer in self.peers if peer in running), None)
 
     def status(self, path: str, node: str | None = None) -> PathStatus | None:
         """Return the status of a path on this node or another, from the list of paths or else the tests of needs."""
         node = node or self.node
-        tests, listed = need_tests_on(self.incident, node), status_of(self.incident, node, path)
+        tests, listed = need_tests_on(self.data, node), status_of(self.data, node, path)
         if listed and tests.access(path) != "-":
             return listed
         return tests.status(path) or listed
@@ -196,11 +196,11 @@ class Inquiry(NamedTuple):
 
     def fact(self, sentence: str, *sources: Source | None) -> Part:
         """Return a sentence about the cause with its proof."""
-        return Part(Aspect.CAUSE, sentence, quotes(self.incident, sources))
+        return Part(Aspect.CAUSE, sentence, quotes(self.data, sources))
 
     def difference(self, sentence: str, *sources: Source | None) -> Part:
         """Return a sentence about what differs between two nodes, with its proof."""
-        return Part(Aspect.DIFFERS, sentence, quotes(self.incident, sources))
+        return Part(Aspect.DIFFERS, sentence, quotes(self.data, sources))
 
     def risk(self, kind: str, thing: str, part: Part, *fix: str) -> Fault:
         """Return a fault that may prevent a start, although no message names it."""
@@ -214,15 +214,15 @@ class Inquiry(NamedTuple):
 def per_inquiry(function: Callable[[Inquiry], Result]) -> Callable[[Inquiry], Result]:
     """Cache a function of an inquiry. The inquiry that it receives has no peers and no placeholder values."""
 
-    @per_incident
+    @per_cluster
     def compute(
-        incident: Incident, trouble: Trouble, node: str, messages: tuple[Message, ...], context: tuple[Message, ...]
+        data: ClusterData, trouble: Trouble, node: str, messages: tuple[Message, ...], context: tuple[Message, ...]
     ) -> Result:
-        return function(Inquiry(incident, trouble, node, messages=messages, context=context))
+        return function(Inquiry(data, trouble, node, messages=messages, context=context))
 
     @wraps(function)
     def cached(inquiry: Inquiry) -> Result:
-        return compute(inquiry.incident, inquiry.trouble, inquiry.node, inquiry.messages, inquiry.context)
+        return compute(inquiry.data, inquiry.trouble, inquiry.node, inquiry.messages, inquiry.context)
 
     return cached
 

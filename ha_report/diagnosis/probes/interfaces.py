@@ -5,7 +5,7 @@ Source: `findif_check_params()` and `findif()` in heartbeat/findif.sh of resourc
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import (
     address_resources,
     interfaces_in_segment,
@@ -37,7 +37,7 @@ def interface_fault(inquiry: Inquiry) -> Fault | None:
     address, nic = parameters.get("ip", ""), base_interface_name(parameters.get("nic", ""))
     if inquiry.trouble.agent_type not in ("IPaddr2", "IPaddr") or (ip := ip_of(address)) is None or ip.is_loopback:
         return None
-    network = network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
+    network = network_at(inquiry.data, inquiry.node, inquiry.trouble.time_us)
     if network is None or not network.is_whole:
         return None
     if nic and network.interfaces and nic not in (*network.names(), "lo"):
@@ -54,9 +54,7 @@ def interface_fault(inquiry: Inquiry) -> Fault | None:
 
 def _is_routed_by_other_address(inquiry: Inquiry, address: str) -> bool:
     """Say whether another cluster address can provide the route."""
-    others = (
-        resource.parameters for resource, _ in address_resources(inquiry.incident) if resource.id != inquiry.resource
-    )
+    others = (resource.parameters for resource, _ in address_resources(inquiry.data) if resource.id != inquiry.resource)
     networks = (network_of(other["ip"], other.get("cidr_netmask")) for other in others if other.get("nic"))
     ip = ip_of(address)
     return any(network is not None and ip is not None and ip in network for network in networks)
@@ -71,7 +69,7 @@ def _missing_interface_fault(inquiry: Inquiry, network: NodeNetwork, address: st
         Phrase("Add the interface {nic} to {node}, or rename the one that it has:", **words), networking.ADDRESSES
     )
     if actual_interfaces:
-        fix = rename_or_unset_nic_steps(inquiry.incident, inquiry.resource, nic, actual_interfaces)
+        fix = rename_or_unset_nic_steps(inquiry.data, inquiry.resource, nic, actual_interfaces)
     return Fault(
         LIKELY,
         nic,
@@ -91,7 +89,7 @@ def _other_interfaces_parts(inquiry: Inquiry, network: NodeNetwork, address: str
         yield inquiry.fact(
             Phrase("Its interface in the network segment of {address} is {here}.", address=address, here=in_segment)
         )
-    networks = last_networks(inquiry.incident)
+    networks = last_networks(inquiry.data)
     if others := listed(other.node for other in networks if nic in other.names() and other.node != inquiry.node):
         yield inquiry.difference(Phrase("{nic} exists on {others}.", nic=nic, others=others))
     elif len(networks) > 1 and all(other.is_whole for other in networks):
@@ -99,7 +97,7 @@ def _other_interfaces_parts(inquiry: Inquiry, network: NodeNetwork, address: str
 
 
 def rename_or_unset_nic_steps(
-    incident: Incident, resource: str, nic: str, actual_interfaces: str = ""
+    data: ClusterData, resource: str, nic: str, actual_interfaces: str = ""
 ) -> tuple[str, ...]:
     """Return the steps for an address whose interface has another name on a node."""
     instead = Phrase(" instead of {interfaces}", interfaces=actual_interfaces) if actual_interfaces else ""
@@ -109,7 +107,7 @@ def rename_or_unset_nic_steps(
         nic=nic,
         instead=instead,
     )
-    return step, *delete_parameter(incident, resource, "nic")
+    return step, *delete_parameter(data, resource, "nic")
 
 
 def _interface_down_fault(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault:
@@ -141,9 +139,9 @@ def _interface_down_fault(inquiry: Inquiry, network: NodeNetwork, address: str) 
 
 def _wrong_segment_fault(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault | None:
     """Return a fault if no interface is in the address's network. With nic and cidr_netmask, it starts anyway."""
-    others, is_route_needed = interfaces_in_segment(inquiry.incident, address), needs_route(inquiry.trouble.named)
+    others, is_route_needed = interfaces_in_segment(inquiry.data, address), needs_route(inquiry.trouble.named)
     others.pop(inquiry.node, None)
-    if not is_route_needed and not _has_static_address(inquiry.incident, address):
+    if not is_route_needed and not _has_static_address(inquiry.data, address):
         return None
     segments = network.segments()
     words = {"node": inquiry.node, "segment": _segment_name(inquiry, address)}
@@ -174,12 +172,12 @@ def _wrong_segment_fault(inquiry: Inquiry, network: NodeNetwork, address: str) -
     )
 
 
-def _has_static_address(incident: Incident, address: str) -> bool:
+def _has_static_address(data: ClusterData, address: str) -> bool:
     """Say whether any node has a static address in the network of `address`."""
-    floating = {ip_of(other) for _, other in address_resources(incident)}
+    floating = {ip_of(other) for _, other in address_resources(data)}
     static = [
         assigned
-        for network in last_networks(incident)
+        for network in last_networks(data)
         for assigned in network.addresses
         if ip_of(assigned.address) not in floating
     ]
@@ -187,7 +185,7 @@ def _has_static_address(incident: Incident, address: str) -> bool:
 
 
 def _segment_name(inquiry: Inquiry, address: str) -> str:
-    return segment_of(inquiry.incident, address, inquiry.trouble.named) or Phrase(
+    return segment_of(inquiry.data, address, inquiry.trouble.named) or Phrase(
         "{address}'s network segment", address=address
     )
 

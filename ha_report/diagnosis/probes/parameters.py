@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.typos import similar_names
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.node_paths import is_below
@@ -17,9 +17,9 @@ from ha_report.troubles.model import Trouble
 _PARAMETER_ERRORS = (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED)
 
 
-def defaults_of(incident: Incident, trouble: Trouble) -> dict[str, str]:
+def defaults_of(data: ClusterData, trouble: Trouble) -> dict[str, str]:
     """Return an agent's parameters and defaults, from its collected meta-data or else from the known releases."""
-    agents = system_of(incident, trouble.node).agents if trouble.node else ()
+    agents = system_of(data, trouble.node).agents if trouble.node else ()
     for agent in agents:
         if agent.name == trouble.agent and agent.parameters:
             return {parameter.name: parameter.default or "" for parameter in agent.parameters}
@@ -31,11 +31,11 @@ def misspelt_parameter_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
     One is proved to be the cause if a message has the intended name or its default.
     """
-    incident, trouble = inquiry.incident, inquiry.trouble
+    data, trouble = inquiry.data, inquiry.trouble
     resource = inquiry.configured
     if resource is None or not resource.parameters:
         return
-    defaults = defaults_of(incident, trouble)
+    defaults = defaults_of(data, trouble)
     for name, value in resource.parameters.items():
         unset = [other for other in similar_names(name, defaults) if other not in resource.parameters]
         named = [other for other in unset if _is_parameter_mentioned(inquiry, other, defaults[other])]
@@ -54,9 +54,9 @@ def misspelt_parameter_faults(inquiry: Inquiry) -> Iterator[Fault]:
         default_note = Phrase("It uses the default for {meant}, {default}.", **words) if default else ""
         fix = (
             Phrase("Set {meant} instead:", **words),
-            *set_parameter(incident, resource.id, intended, value),
+            *set_parameter(data, resource.id, intended, value),
             Phrase("Delete {name}:", **words),
-            *delete_parameter(incident, resource.id, name),
+            *delete_parameter(data, resource.id, name),
         )
         part = inquiry.fact(Phrase.joined([fact, default_note]), resource.parameter_sources.get(name, resource.source))
         yield Fault(confidence, name, Phrase("its parameter {name} is a misspelling of {meant}", **words), (part,), fix)

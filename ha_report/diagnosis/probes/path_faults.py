@@ -126,7 +126,7 @@ def _messages_by_path(inquiry: Inquiry) -> dict[str, list[Message]]:
         if Error.LIBRARY in message.errors:  # the others are where it searched
             paths = [path for path in paths if ".so" in path]
         names = set(message.file_names)
-        known = statuses_of(inquiry.incident, inquiry.node) if message.errors else ()
+        known = statuses_of(inquiry.data, inquiry.node) if message.errors else ()
         by_name = [path for path in _used_paths(inquiry) if posixpath.basename(path) in names]
         paths += by_name or [path for path in known if posixpath.basename(path) in names]
         paths += [path for path in programs if message.errors and posixpath.basename(path) in message.names]
@@ -139,9 +139,9 @@ def _messages_by_path(inquiry: Inquiry) -> dict[str, list[Message]]:
 def _used_paths(inquiry: Inquiry) -> dict[str, None]:
     """Return, in order, the paths that the service's unit, parameters and configuration name, or that it has open."""
     kinds = ("program", "required", "writes", "reads", "cwd", "names", "config", "optional", "usual")
-    paths = [need.word(0) for need in needs_of(inquiry.incident, inquiry.node, inquiry.resource, *kinds)]
+    paths = [need.word(0) for need in needs_of(inquiry.data, inquiry.node, inquiry.resource, *kinds)]
     for peer in inquiry.peers[:1]:
-        paths += [need.word(0) for need in needs_of(inquiry.incident, peer, inquiry.resource, "writes", "reads")]
+        paths += [need.word(0) for need in needs_of(inquiry.data, peer, inquiry.resource, "writes", "reads")]
     return dict.fromkeys(path for path in (*inquiry.parameters.values(), *paths) if path.startswith("/"))
 
 
@@ -149,7 +149,7 @@ def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
     """Yield the known paths below the folders of the files in /etc that parameters name, and those named after the service."""
     folders = {posixpath.dirname(value) for value in inquiry.parameters.values() if value.startswith("/etc/")}
     names = {*inquiry.service_names, inquiry.trouble.agent_type or inquiry.resource}
-    for path in statuses_of(inquiry.incident, inquiry.node):
+    for path in statuses_of(inquiry.data, inquiry.node):
         if is_below(path, *folders - SHARED_FOLDERS) or not names.isdisjoint(path.split("/")):
             yield path
     yield from _configured_paths(inquiry)
@@ -160,7 +160,7 @@ def _configured_paths(inquiry: Inquiry) -> list[str]:
 
 
 def _is_executed(inquiry: Inquiry, path: str, message: Message) -> bool:
-    status = status_of(inquiry.incident, inquiry.node, path)
+    status = status_of(inquiry.data, inquiry.node, path)
     if status is None:
         # A shell says the same of a file into which it cannot redirect output.
         return is_program_path(path) or (_EXECUTION_WORDS.search(message.words) is not None and not is_log_path(path))

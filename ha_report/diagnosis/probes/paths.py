@@ -4,7 +4,7 @@ import posixpath
 import shlex
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Need, PathStatus
 from ha_report.cluster.nodes.access_results import need_tests_on
@@ -76,7 +76,7 @@ def _works_without(inquiry: Inquiry, path: str, missing: str) -> bool:
     peer = inquiry.working_peer
     if peer is None or (status := inquiry.status(missing, peer)) is None or status.exists:
         return False
-    return any(need.word(0) == path for need in needs_of(inquiry.incident, peer, inquiry.resource, *PATH_KINDS))
+    return any(need.word(0) == path for need in needs_of(inquiry.data, peer, inquiry.resource, *PATH_KINDS))
 
 
 def missing_input_fault(inquiry: Inquiry, path: str, *, is_reported: bool) -> Fault | None:
@@ -96,12 +96,12 @@ def _is_output(path: str) -> bool:
 
 def _steps_to_provide(inquiry: Inquiry, path: str, peer: str, status: PathStatus) -> Iterator[str]:
     """Yield the steps to get what only the peer has.  A service's data is never copied, as it would be out of date."""
-    incident, tests = inquiry.incident, need_tests_on(inquiry.incident, peer)
+    data, tests = inquiry.data, need_tests_on(inquiry.data, peer)
     words = {"path": status.path, "peer": peer, "node": inquiry.node}
     if owner := tests.row("package", path) or tests.row("package", path.removeprefix("/usr")):
         package = owner.word(1)
         yield Phrase("Install {package} on {node}:", package=package, **words)
-        yield from install_package(incident, package, again=package in packages_of(incident, inquiry.node))
+        yield from install_package(data, package, again=package in packages_of(data, inquiry.node))
     elif is_below(path, "/dev"):
         yield Phrase("Attach the disk to {node}, under the name {path}.", **words)
     elif has_fixed_content(path):
@@ -131,7 +131,7 @@ def step_to_create_at_boot(inquiry: Inquiry, path: str) -> str:
 
 def _dangling_link_fault(inquiry: Inquiry, path: str) -> Fault | None:
     """Return a fault if a path that seems to be missing is a symbolic link without a target."""
-    link = missing_link_target(inquiry.incident, inquiry.node, path)
+    link = missing_link_target(inquiry.data, inquiry.node, path)
     if link is None:
         return None
     target, source = link
@@ -142,15 +142,13 @@ def _dangling_link_fault(inquiry: Inquiry, path: str) -> Fault | None:
     return Fault(POSSIBLE, path, title, (inquiry.fact(fact, source),), (step,), kind="no-path")
 
 
-def missing_link_target(incident: Incident, node: str, path: str) -> tuple[str, Source] | None:
+def missing_link_target(data: ClusterData, node: str, path: str) -> tuple[str, Source] | None:
     """Return the absolute target of a dangling link, and the line that shows it; None for any other path."""
-    lines = gathered_sections(incident, node, "culprits.txt").get("links", ())
+    lines = gathered_sections(data, node, "culprits.txt").get("links", ())
     links = [(*line.text.partition("\t")[::2], Source(line.file, line.line)) for line in lines]
-    links += [(row.word(0), row.word(1), row.source) for row in system_of(incident, node).needs if row.kind == "link"]
+    links += [(row.word(0), row.word(1), row.source) for row in system_of(data, node).needs if row.kind == "link"]
     for link, target, source in links:
-        if link == path and (
-            first_missing_ancestor(incident, node, path) or need_tests_on(incident, node).first_missing(path)
-        ):
+        if link == path and (first_missing_ancestor(data, node, path) or need_tests_on(data, node).first_missing(path)):
             return posixpath.normpath(posixpath.join(posixpath.dirname(path), target)), source
     return None
 
@@ -228,7 +226,7 @@ def _key_fault(inquiry: Inquiry, status: PathStatus) -> Fault | None:
 def _public_keys(inquiry: Inquiry, node: str) -> list[dict[str, Need]]:
     """Return the checksums of the public keys in the service's key files, and in its certificates, by path."""
     kinds = ("key", "certified")
-    return [{need.word(1): need for need in needs_of(inquiry.incident, node, inquiry.resource, kind)} for kind in kinds]
+    return [{need.word(1): need for need in needs_of(inquiry.data, node, inquiry.resource, kind)} for kind in kinds]
 
 
 def _difference_fault(inquiry: Inquiry, status: PathStatus, peer: str, good: PathStatus) -> Fault | None:
@@ -236,7 +234,7 @@ def _difference_fault(inquiry: Inquiry, status: PathStatus, peer: str, good: Pat
     path = status.path
     if not has_fixed_content(path) or None in (status.checksum, good.checksum) or status.checksum == good.checksum:
         return None
-    texts = (config_files(inquiry.incident, node).get(path) for node in (inquiry.node, peer))
+    texts = (config_files(inquiry.data, node).get(path) for node in (inquiry.node, peer))
     if all(text and text.is_whole for text in texts):
         return None
     words = {"path": path, "peer": peer, "node": inquiry.node}

@@ -36,7 +36,7 @@ _CLIENT_WORDS = lazy_compile(r"(?i)connect|reach|answer|respond|repl[yi]|peer|re
 
 def probe_port(inquiry: Inquiry, port: int, like: ListeningPort | None = None) -> ProbeResult:
     """Probe whether a port is free.  `like` is how the service listens where it works."""
-    if not listeners_on(inquiry.incident, inquiry.node):
+    if not listeners_on(inquiry.data, inquiry.node):
         return NOT_KNOWN
     holder = holder_of(inquiry, port, like)
     if holder is None:
@@ -57,10 +57,10 @@ def probe_port(inquiry: Inquiry, port: int, like: ListeningPort | None = None) -
 
 def holder_of(inquiry: Inquiry, port: int, like: ListeningPort | None) -> ListeningPort | None:
     """Return what listens on a port, with the protocol and at an address that the service would use."""
-    listeners = listeners_on(inquiry.incident, inquiry.node, port)
+    listeners = listeners_on(inquiry.data, inquiry.node, port)
     if like is None:
         return next(iter(listeners), None)
-    configured = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "binds")
+    configured = needs_of(inquiry.data, inquiry.node, inquiry.resource, "binds")
     usable = {like.address, *(need.word(0).partition(":")[0] for need in configured)}
     for listener in listeners:
         overlaps = listener.address in usable or is_on_all_addresses(listener) or is_on_all_addresses(like)
@@ -99,14 +99,14 @@ def _configured_ports(inquiry: Inquiry) -> list[int]:
     texts = [value for name, value in inquiry.parameters.items() if name.endswith(("port", "options"))]
     texts += [line.text for line in service_lines(inquiry) if _LISTENS.search(line.text)]
     if unit := unit_name(inquiry.trouble.agent):
-        texts += [command.value for command in unit_on(inquiry.incident, inquiry.node, unit).all("ExecStart")]
+        texts += [command.value for command in unit_on(inquiry.data, inquiry.node, unit).all("ExecStart")]
     ports = [int(number) for text in texts for number in _NUMBER.findall(text)]
     ports += [port for text in inquiry.context for port in text.ports]
     # If the service has run beside a listener on another node, that listener is a server which it uses.
     shared = {
-        (listener.port, listener.process) for peer in inquiry.peers for listener in listeners_on(inquiry.incident, peer)
+        (listener.port, listener.process) for peer in inquiry.peers for listener in listeners_on(inquiry.data, peer)
     }
-    holders = filter(None, (listener_on(inquiry.incident, inquiry.node, port) for port in dict.fromkeys(ports)))
+    holders = filter(None, (listener_on(inquiry.data, inquiry.node, port) for port in dict.fromkeys(ports)))
     return [
         listener.port
         for listener in holders
@@ -122,7 +122,7 @@ def _steps_to_free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -
             "A socket unit holds port {port} on {node}. Stop and disable it. This lists those units:", **words
         )
         return inquiry.on_node(step, system.SOCKET_UNITS)
-    if holder.pid and has_systemd(inquiry.incident):
+    if holder.pid and has_systemd(inquiry.data):
         step = Phrase(
             "Stop {process} on {node}, or give it another port. If it has a unit, disable that too. This shows the unit:",
             **words,
@@ -146,12 +146,12 @@ def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
 
 
 def _node_with_address(inquiry: Inquiry, address: str | None) -> str | None:
-    networks = ((node, network_at(inquiry.incident, node, None)) for node in cluster_nodes(inquiry.incident))
+    networks = ((node, network_at(inquiry.data, node, None)) for node in cluster_nodes(inquiry.data))
     return next((node for node, network in networks if address and network and network.find_address(address)), None)
 
 
 def _refused_connection_fault(inquiry: Inquiry, host: str, address: str | None, port: int) -> Fault | None:
-    listeners = [row for row in listeners_on(inquiry.incident, host, port) if row.protocol.startswith("tcp")]
+    listeners = [row for row in listeners_on(inquiry.data, host, port) if row.protocol.startswith("tcp")]
     if not listeners and address is None:
         return _absent_server_fault(inquiry, port)
     if not listeners or _belongs_to_service(inquiry, listeners[0]):
@@ -165,16 +165,16 @@ def _refused_connection_fault(inquiry: Inquiry, host: str, address: str | None, 
 
 def _absent_server_fault(inquiry: Inquiry, port: int) -> Fault | None:
     """Report a local server outside the cluster that only a peer runs.  An agent's client may mean its own service."""
-    incident = inquiry.incident
-    if not (inquiry.unit.name and listeners_on(incident, inquiry.node)):
+    data = inquiry.data
+    if not (inquiry.unit.name and listeners_on(data, inquiry.node)):
         return None
     for peer in inquiry.peers:
-        managed = {need.number(0) for need in system_of(incident, peer).needs if need.kind == "process"}
-        for server in listeners_on(incident, peer, port):
+        managed = {need.number(0) for need in system_of(data, peer).needs if need.kind == "process"}
+        for server in listeners_on(data, peer, port):
             if server.pid in managed or not server.process:
                 continue
             owners = inquiry.resource, *_possible_owning_resources(inquiry, server)
-            if not managed and any(peer in resource_location(incident, name).running for name in owners):
+            if not managed and any(peer in resource_location(data, name).running for name in owners):
                 continue  # the cluster may have started it
             words = {"port": str(port), "process": server.process, "node": inquiry.node, "peer": peer}
             title = Phrase("it connects to the local port {port}, where nothing listens", **words)
@@ -208,13 +208,13 @@ def _owning_resource(inquiry: Inquiry, listener: ListeningPort) -> str | None:
 
 
 def _possible_owning_resources(inquiry: Inquiry, listener: ListeningPort) -> set[str]:
-    incident = inquiry.incident
+    data = inquiry.data
     return {
         resource.id
-        for configuration in configurations(incident)
+        for configuration in configurations(data)
         for resource in configuration.resources
         if resource.agent and resource.id != inquiry.resource
-        if _has_process_named(listener, service_names(incident, resource.id, resource.agent))
+        if _has_process_named(listener, service_names(data, resource.id, resource.agent))
         or resource.parameters.get("port") == str(listener.port)
     }
 
@@ -225,7 +225,7 @@ def _wrong_bind_address_fault(inquiry: Inquiry, host: str, address: str, listene
     words = {"server": name, "address": address, "port": listener.port, "bound": bound, "node": host}
     title = Phrase("nothing listens on {address}:{port}, as {server} listens on {bound} only", **words)
     fact = Phrase("On {node}, {process} listens on {bound}:{port}.", process=server, **words)
-    files = (file for path, file in config_files(inquiry.incident, host).items() if (listener.process or "\0") in path)
+    files = (file for path, file in config_files(inquiry.data, host).items() if (listener.process or "\0") in path)
     line = next((line for file in files for line in file.lines if has_name(line.text, bound)), None)
     step = Phrase(
         "Make {server} listen on {address} in its configuration on {node}, and have the cluster restart it.",
@@ -240,15 +240,15 @@ def _wrong_bind_address_fault(inquiry: Inquiry, host: str, address: str, listene
 
 def _start_order_fault(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | None:
     """Report a missing order constraint, if the server is listening now but was still starting when the resource started."""
-    incident, period, owner = inquiry.incident, inquiry.trouble.period, _owning_resource(inquiry, listener)
+    data, period, owner = inquiry.data, inquiry.trouble.period, _owning_resource(inquiry, listener)
     if (
         owner is None
         or period is None
         or inquiry.trouble.operation != "start"
-        or is_linked(incident, "order", inquiry.resource, owner)
+        or is_linked(data, "order", inquiry.resource, owner)
     ):
         return None
-    runs = (run for run in run_intervals_of(incident, owner) if run.node == host and run.first.is_exact)
+    runs = (run for run in run_intervals_of(data, owner) if run.node == host and run.first.is_exact)
     run = next((run for run in runs if period.begin_us < run.begin_us < period.end_us + ONE_TRANSITION), None)
     if run is None:
         return None
@@ -258,9 +258,9 @@ def _start_order_fault(inquiry: Inquiry, host: str, listener: ListeningPort) -> 
         time=format_time(run.begin_us),
         **words,
     )
-    first, then = outermost_resource(incident, owner), outermost_resource(incident, inquiry.resource)
-    if first == then or is_linked(incident, "order", owner, inquiry.resource):
+    first, then = outermost_resource(data, owner), outermost_resource(data, inquiry.resource)
+    if first == then or is_linked(data, "order", owner, inquiry.resource):
         return None  # a further constraint would contradict that order
     title = Phrase("it started before {server}, which it needs, as no order constraint makes it wait", **words)
-    fix = Phrase("Make {resource} start after {server}:", **words), *add_order(incident, first, inquiry.resource)
+    fix = Phrase("Make {resource} start after {server}:", **words), *add_order(data, first, inquiry.resource)
     return Fault(CERTAIN, owner, title, (inquiry.fact(fact, listener.source, run.source),), fix)

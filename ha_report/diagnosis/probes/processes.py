@@ -28,12 +28,12 @@ def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
     paths = [path for message in inquiry.messages if "lock" in message.words.lower() for path in message.paths]
     is_proved = bool(paths) and inquiry.reports(Error.LOCKED)
     if not paths and inquiry.reports(Error.LOCKED):
-        needs = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "names", "writes")
+        needs = needs_of(inquiry.data, inquiry.node, inquiry.resource, "names", "writes")
         paths = [*(need.word(0) for need in needs), *inquiry.parameters.values()]
         paths = [path for path in paths if posixpath.dirname(path) not in ("/", "/var")]
     if not paths:
         return
-    for lock in held_locks(inquiry.incident, inquiry.node):
+    for lock in held_locks(inquiry.data, inquiry.node):
         if lock.path in paths or posixpath.dirname(lock.path) in paths:
             words = {"process": lock.program, "path": lock.path, "node": inquiry.node}
             fact = Phrase("{process} still held it on {node} when the files were gathered.", **words)
@@ -50,7 +50,7 @@ def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the kill command that named a process of the service since its last good monitor."""
-    trouble, changes = inquiry.trouble, changes_of(inquiry.incident)
+    trouble, changes = inquiry.trouble, changes_of(inquiry.data)
     if trouble.operation != "monitor" or trouble.period is None or inquiry.node != trouble.node:
         return
     first, last = (bisect_left(changes, time_us, key=lambda change: change.time_us) for time_us in trouble.period)
@@ -69,12 +69,12 @@ def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 def _line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], failed_us: int) -> Source | None:
     """Return a line that the service wrote under one of some process IDs, or in which systemd names one as the unit's."""
-    incident, voice = inquiry.incident, voice_of(inquiry.incident, inquiry.trouble)
+    data, voice = inquiry.data, voice_of(inquiry.data, inquiry.trouble)
     if not (numbers := "|".join(pids)):
         return None
     pattern = re.compile(rf"\[(?:{numbers})\]: |(?:process|PID:?) (?:{numbers})\b")
-    lines = (line for _, line in lines_up_to(incident, inquiry.node, failed_us) if pattern.search(line.text))
-    reader = log_reader(incident)
+    lines = (line for _, line in lines_up_to(data, inquiry.node, failed_us) if pattern.search(line.text))
+    reader = log_reader(data)
     for line in lines:
         if line.file in reader.logs and voice.wrote(reader.message_of([line], failed_us)):
             return Source(line.file, line.line)

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
 from ha_report.cluster.config.lookups import configurations, sbd_settings
 from ha_report.cluster.model.core import Source
@@ -57,13 +57,13 @@ class NamedTest(NamedTuple):
 def _verify_provider_not_first(inquiry: Inquiry) -> TestResult:
     """Test whether the resource can start without the resource that mounts or activates its path."""
     name, path = inquiry.resource, inquiry.subject
-    if not (name and path and any(configuration.is_whole for configuration in configurations(inquiry.incident))):
+    if not (name and path and any(configuration.is_whole for configuration in configurations(inquiry.data))):
         return TestResult(None)
-    if (provider := provider_of(inquiry.incident, path, name)) is None:
+    if (provider := provider_of(inquiry.data, path, name)) is None:
         return TestResult(holds=False)
     words = {"resource": name, "provider": provider.id, "path": path}
     has_time_and_node = inquiry.trouble.time_us is not None and inquiry.node
-    runs = run_intervals_of(inquiry.incident, provider.id) if has_time_and_node else []
+    runs = run_intervals_of(inquiry.data, provider.id) if has_time_and_node else []
     time_us = inquiry.failed_us
     local_runs = [
         run
@@ -75,23 +75,23 @@ def _verify_provider_not_first(inquiry: Inquiry) -> TestResult:
         return TestResult(holds=False, fact=fact, sources=(local_runs[0].source,))
     if inquiry.named.get("operation") != "start":
         return TestResult(None)  # a probe runs on every node, and before anything starts
-    is_ordered = is_linked(inquiry.incident, "order", name, provider.id)
-    if is_ordered and is_linked(inquiry.incident, "colocation", name, provider.id):
+    is_ordered = is_linked(inquiry.data, "order", name, provider.id)
+    if is_ordered and is_linked(inquiry.data, "colocation", name, provider.id):
         fact = Phrase("{resource} is configured to start after {provider}, on the same node.", **words)
         return TestResult(holds=False, fact=fact, sources=(provider.source,))
     if is_ordered and not runs:
         return TestResult(None)
     fact = Phrase("{provider} provides {path}, but nothing makes {resource} wait for it on the same node.", **words)
-    names = {"provider": provider.id, **_missing_constraints(inquiry.incident, name, provider.id)}
+    names = {"provider": provider.id, **_missing_constraints(inquiry.data, name, provider.id)}
     return TestResult(holds=True, fact=fact, sources=(provider.source,), names=names, is_sure=bool(runs))
 
 
-def _missing_constraints(incident: Incident, name: str, provider: str) -> dict[str, str]:
+def _missing_constraints(data: ClusterData, name: str, provider: str) -> dict[str, str]:
     """Return the placeholders for the missing constraints, or for what to reorder if they would form a loop."""
-    first, then = outermost_resource(incident, provider), outermost_resource(incident, name)
-    if first == then or is_linked(incident, "order", provider, name):
+    first, then = outermost_resource(data, provider), outermost_resource(data, name)
+    if first == then or is_linked(data, "order", provider, name):
         return {"misordered": name}
-    kinds = [kind for kind in ("order", "colocation") if not is_linked(incident, kind, name, provider)]
+    kinds = [kind for kind in ("order", "colocation") if not is_linked(data, kind, name, provider)]
     return {"first": first, "then": then, **{kind: kind for kind in kinds}}
 
 
@@ -107,7 +107,7 @@ def _verify_not_mounted(inquiry: Inquiry) -> TestResult:
 
 def _verify_fails_everywhere(inquiry: Inquiry) -> TestResult:
     """Rule out a cause in the resource's parameters if it runs on another node."""
-    location = resource_location(inquiry.incident, inquiry.resource) if inquiry.resource and inquiry.node else None
+    location = resource_location(inquiry.data, inquiry.resource) if inquiry.resource and inquiry.node else None
     if location is None or not location.running or inquiry.node in location.running:
         return TestResult(None)
     fact = Phrase("The same configuration works on {nodes}.", nodes=listed(location.running))
@@ -116,7 +116,7 @@ def _verify_fails_everywhere(inquiry: Inquiry) -> TestResult:
 
 def _verify_mounted_at_boot(inquiry: Inquiry) -> TestResult:
     """Test whether /etc/fstab mounts the device or the directory of a Filesystem resource."""
-    fstab = system_of(inquiry.incident, inquiry.node).fstab
+    fstab = system_of(inquiry.data, inquiry.node).fstab
     configured = {inquiry.named.get("device"), inquiry.named.get("directory", "").rstrip("/")}
     for mount in fstab:
         if configured & {mount.device, mount.directory} and "noauto" not in mount.options:
@@ -127,7 +127,7 @@ def _verify_mounted_at_boot(inquiry: Inquiry) -> TestResult:
 
 def _verify_enabled_at_boot(inquiry: Inquiry) -> TestResult:
     """Test whether a service is enabled whose name begins with one of the words of the subject."""
-    units = system_of(inquiry.incident, inquiry.node).unit_files
+    units = system_of(inquiry.data, inquiry.node).unit_files
     if any(unit.name == "postgresql@.service" for unit in units):
         return TestResult(None)  # Debian: postgresql.service is always enabled, and start.conf decides
     for unit in units:
@@ -145,7 +145,7 @@ def _verify_denied_by_policy(inquiry: Inquiry) -> TestResult:
     """Test whether SELinux or AppArmor logged a denial for the path at that time."""
     name = PurePosixPath(inquiry.subject).name
     pattern = re.compile(_DENIAL.format(name=re.escape(name)))
-    lines = system_lines(inquiry.incident, inquiry.node, inquiry.trouble.time_us, pattern) if name else []
+    lines = system_lines(inquiry.data, inquiry.node, inquiry.trouble.time_us, pattern) if name else []
     if not lines:
         return TestResult(None)  # most denials are only in the audit log
     fact = Phrase("At that time the log says: {line}.", line=without_header(lines[0]))
@@ -154,7 +154,7 @@ def _verify_denied_by_policy(inquiry: Inquiry) -> TestResult:
 
 def _verify_short_token(inquiry: Inquiry) -> TestResult:
     """Test whether corosync's token timeout is below the default of every version."""
-    timeout = token_timeout_at(inquiry.incident, inquiry.node or None, inquiry.trouble.time_us)
+    timeout = token_timeout_at(inquiry.data, inquiry.node or None, inquiry.trouble.time_us)
     if timeout is None or not timeout.is_token:
         return TestResult(holds=False)
     names = {"token": f"{timeout.length_ms:g}", "default": str(DEFAULT_TOKEN_MS)}
@@ -169,7 +169,7 @@ def _verify_short_token(inquiry: Inquiry) -> TestResult:
 
 def _verify_sbd_has_disk(inquiry: Inquiry) -> TestResult:
     """Test whether sbd uses a disk, whose header then has its timeouts."""
-    settings = sbd_settings(inquiry.incident, inquiry.node or None)
+    settings = sbd_settings(inquiry.data, inquiry.node or None)
     disks = settings.get("SBD_DEVICE")
     if disks is None or not disks.value:
         return TestResult(holds=False if settings else None)
@@ -192,7 +192,7 @@ def _sources_of(fault: Fault) -> tuple[Source, ...]:
 def path_missing(inquiry: Inquiry) -> TestResult:
     """Test whether the subject does not exist."""
     path = inquiry.subject
-    if not path or not path.startswith("/") or provider_of(inquiry.incident, path, inquiry.resource):
+    if not path or not path.startswith("/") or provider_of(inquiry.data, path, inquiry.resource):
         return _UNKNOWN
     result, status = _from_probe(inquiry, probe_path(inquiry, path), path), inquiry.status(path)
     if result.holds is False and status and _existed_before(inquiry, status):
@@ -205,9 +205,9 @@ def path_missing(inquiry: Inquiry) -> TestResult:
 
 def _existed_before(inquiry: Inquiry, status: PathStatus) -> bool:
     """Say whether a path cannot have been created, moved or mounted after the trouble."""
-    incident, node = inquiry.incident, inquiry.node
-    mount = mount_of(incident, node, status.path)
-    parts = (status_of(incident, node, part) for part in path_ancestors(status.path) if part != "/")
+    data, node = inquiry.data, inquiry.node
+    mount = mount_of(data, node, status.path)
+    parts = (status_of(data, node, part) for part in path_ancestors(status.path) if part != "/")
     before_us = inquiry.failed_us - SECOND
     is_old = all(part and part.changed_us is not None and part.changed_us < before_us for part in parts)
     return is_old and mount is not None and mount.directory == posixpath.sep
@@ -252,7 +252,7 @@ def program_missing(inquiry: Inquiry) -> TestResult:
     name = inquiry.subject
     if name.startswith("/"):
         return path_missing(inquiry)
-    statuses = statuses_of(inquiry.incident, inquiry.node).values() if _is_node_data_relevant(inquiry) else ()
+    statuses = statuses_of(inquiry.data, inquiry.node).values() if _is_node_data_relevant(inquiry) else ()
     program = next(
         (
             status
@@ -263,7 +263,7 @@ def program_missing(inquiry: Inquiry) -> TestResult:
     )
     if program:
         return _exists_now_result(inquiry, program.path, program.source)
-    package = packages_of(inquiry.incident, inquiry.node).get(name) if _is_node_data_relevant(inquiry) else None
+    package = packages_of(inquiry.data, inquiry.node).get(name) if _is_node_data_relevant(inquiry) else None
     return _exists_now_result(inquiry, name, package.source) if package else _UNKNOWN
 
 
@@ -290,11 +290,11 @@ def no_memory(inquiry: Inquiry) -> TestResult:
     """
     if any("Out of memory: Kill" in line.words for line in inquiry.context):
         return TestResult(holds=True)
-    files = (entry.path for entry in inquiry.incident.inputs if entry.node == inquiry.node)
+    files = (entry.path for entry in inquiry.data.inputs if entry.node == inquiry.node)
     file = next((path for path in files if posixpath.basename(path) == "sysstats.txt"), None)
     if not _is_node_data_relevant(inquiry) or inquiry.context or file is None:
         return _UNKNOWN
-    lines = inquiry.incident.quotes.around(Source(file, 1), 0, _MAX_LINES)
+    lines = inquiry.data.quotes.around(Source(file, 1), 0, _MAX_LINES)
     sizes = {match[1]: (int(match[2]), line.line) for line in lines if (match := _MEMORY.match(line.text))}
     if sizes.keys() != {"Total", "Available"} or sizes["Available"][0] * 2 <= sizes["Total"][0]:
         return _UNKNOWN
@@ -306,13 +306,13 @@ def no_memory(inquiry: Inquiry) -> TestResult:
 
 def no_huge_pages(inquiry: Inquiry) -> TestResult:
     """Test whether the service is set to use huge pages, of which the node has none."""
-    reserved = sysctl_of(inquiry.incident, inquiry.node, "vm.nr_hugepages") if _is_node_data_relevant(inquiry) else None
+    reserved = sysctl_of(inquiry.data, inquiry.node, "vm.nr_hugepages") if _is_node_data_relevant(inquiry) else None
     if reserved is None or reserved.value != "0":
         return TestResult(holds=False)
     fact = Phrase("{node} has no huge pages reserved (vm.nr_hugepages is 0).", node=inquiry.node)
     if line := next((line for line in service_lines(inquiry) if _NEEDS_HUGE_PAGES.fullmatch(line.text)), None):
         return TestResult(True, fact, (line.source, reserved.source), {"setting": line.text, "file": line.path})
-    is_named = any("huge page" in line.words + line.hint for line in messages_of(inquiry.incident, inquiry.trouble))
+    is_named = any("huge page" in line.words + line.hint for line in messages_of(inquiry.data, inquiry.trouble))
     if is_named:
         return TestResult(None, fact, (reserved.source,))
     return TestResult(holds=False)

@@ -58,7 +58,7 @@ def denial_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the denials at that time that concern an object in a message, or else one of the service's programs."""
     trouble = inquiry.trouble
     messages = [message for message in inquiry.messages if Error.DENIED in message.errors]
-    for line in system_lines(inquiry.incident, inquiry.node, trouble.time_us, _DENIED):
+    for line in system_lines(inquiry.data, inquiry.node, trouble.time_us, _DENIED):
         denial = _parse_denial(line.text, Source(line.file, line.line))
         target = next(filter(None, (_denied_target(denial, message) for message in messages)), None)
         is_service_process = matches_program_name(denial.fields.get("comm", "").lower(), trouble.speakers)

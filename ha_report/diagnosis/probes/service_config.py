@@ -58,12 +58,10 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
 
     If several resources failed, a file's path must identify it.
     """
-    files = config_files(inquiry.incident, inquiry.node)
+    files = config_files(inquiry.data, inquiry.node)
     if not files or not inquiry.resource:
         return []
-    is_only_failed_resource = len(failures_of_resource(inquiry.incident, inquiry.resource)) == len(
-        failures(inquiry.incident)
-    )
+    is_only_failed_resource = len(failures_of_resource(inquiry.data, inquiry.resource)) == len(failures(inquiry.data))
     named = {path for text in (*inquiry.messages, *inquiry.context) for path in text.paths}
     folders = {posixpath.dirname(path) for path in named if path in files} - SHARED_FOLDERS
     service_files = {
@@ -85,7 +83,7 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
 def config_line_parts(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:
     """Yield a part that quotes a line, or shows how it differs on a node where the resource has not failed."""
     for peer in inquiry.peers:
-        for difference in differing_lines(inquiry.incident, inquiry.node, peer):
+        for difference in differing_lines(inquiry.data, inquiry.node, peer):
             if difference.local == line:
                 yield line_difference_part(inquiry, peer, difference)
                 return
@@ -103,15 +101,15 @@ def _line_placeholders(line: ConfigLine) -> dict[str, object]:
 
 def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the lines that still contain the old value of a resource parameter that changed since the last good start."""
-    incident, failed_us, lines = inquiry.incident, inquiry.trouble.time_us, service_lines(inquiry)
-    run = last_good_run(incident, inquiry.resource, None, None) if lines else None
+    data, failed_us, lines = inquiry.data, inquiry.trouble.time_us, service_lines(inquiry)
+    run = last_good_run(data, inquiry.resource, None, None) if lines else None
     if run is None or failed_us is None:
         return
-    configured = next(configurations(incident), None)
+    configured = next(configurations(data), None)
     current = set()
     if configured:
         current = {value for resource in configured.resources for value in resource.parameters.values()}
-    for change in changes_of(incident):
+    for change in changes_of(data):
         old = change.before
         if not old or not change.after:
             continue
@@ -139,13 +137,13 @@ def _peer_difference_faults(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault
     """Report the files with other lines than on a node where the resource has run, first the lines that a message names."""
     if not paths:
         return
-    past_nodes = {run.node for run in run_intervals_of(inquiry.incident, inquiry.resource)}
+    past_nodes = {run.node for run in run_intervals_of(inquiry.data, inquiry.resource)}
     peer = next((peer for peer in inquiry.peers if peer in past_nodes), None)
     if peer is None:
         return
-    differences = grouped(differing_lines(inquiry.incident, inquiry.node, peer), lambda difference: difference.path)
+    differences = grouped(differing_lines(inquiry.data, inquiry.node, peer), lambda difference: difference.path)
     for path in sorted(paths):
-        status = status_of(inquiry.incident, inquiry.node, path)
+        status = status_of(inquiry.data, inquiry.node, path)
         file_differences = differences.get(path, [])
         if file_differences and not (status and inquiry.is_unchanged(status)):
             named = [difference for difference in file_differences if _is_difference_mentioned(inquiry, difference)]
@@ -263,9 +261,9 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
     is_data = not has_fixed_content(path) and not path.endswith(".conf")
     if is_data or is_below(path, *_PROGRAM_DIRECTORIES) or path.endswith(_SOURCE_CODE_SUFFIXES):
         return None
-    file = config_files(inquiry.incident, inquiry.node).get(path)
+    file = config_files(inquiry.data, inquiry.node).get(path)
     line = next((line for line in file.lines if line.number == number), None) if file else None
-    status = status_of(inquiry.incident, inquiry.node, path)
+    status = status_of(inquiry.data, inquiry.node, path)
     if line is None or (status and is_later(status.modified_us, inquiry.failed_us)):  # edited since
         step = Phrase(
             "Correct line {line} of {path} on {node}. To see that line:", line=number, path=path, node=inquiry.node
@@ -287,12 +285,12 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
 
 def _has_worked(inquiry: Inquiry, line: ConfigLine) -> bool:
     """Say whether the service has started with a line, on this node or another."""
-    incident = inquiry.incident
-    status = status_of(incident, inquiry.node, line.path)
+    data = inquiry.data
+    status = status_of(data, inquiry.node, line.path)
     if status and inquiry.is_unchanged(status):
         return True
     for peer in inquiry.peers:
-        file, status = config_files(incident, peer).get(line.path), status_of(incident, peer, line.path)
+        file, status = config_files(data, peer).get(line.path), status_of(data, peer, line.path)
         is_proven = peer == inquiry.working_peer or (status and inquiry._replace(node=peer).is_unchanged(status))
         if file and is_proven and any(other.text == line.text for other in file.lines):
             return True
@@ -354,5 +352,5 @@ def _other_instances_files(inquiry: Inquiry, paths: set[str]) -> set[str]:
 
 def _is_existing_path(inquiry: Inquiry, word: str) -> bool:
     """Say whether a word is a path that exists. An error about it concerns that file, not the line that names it."""
-    status = status_of(inquiry.incident, inquiry.node, word) if word.startswith("/") else None
+    status = status_of(inquiry.data, inquiry.node, word) if word.startswith("/") else None
     return status is not None and status.exists

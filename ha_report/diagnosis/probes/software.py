@@ -41,7 +41,7 @@ _PACKAGES_BY_AGENT = {
 def software_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the accounts and packages that the resource needs and its node lacks."""
     yield from _account_faults(inquiry)
-    installed = packages_of(inquiry.incident, inquiry.node)
+    installed = packages_of(inquiry.data, inquiry.node)
     absent = {**dict(_packages_only_on_peers(inquiry)), **dict(_removed_packages(inquiry))}
     related = {
         package: confidence
@@ -68,12 +68,12 @@ def _missing_library_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 def probe_library(inquiry: Inquiry, library: str) -> ProbeResult:
     """Probe whether the loader finds a library, given by name or path, as it does on a peer."""
-    incident, node, name = inquiry.incident, inquiry.node, posixpath.basename(library)
-    if cached := need_tests_on(incident, node).row("library", name):
+    data, node, name = inquiry.data, inquiry.node, posixpath.basename(library)
+    if cached := need_tests_on(data, node).row("library", name):
         return sound(cached.source)
     for peer in inquiry.peers:
-        good = need_tests_on(incident, peer).row("library", name)
-        if good and are_needs_tested(incident, inquiry.resource, peer, node):
+        good = need_tests_on(data, peer).row("library", name)
+        if good and are_needs_tested(data, inquiry.resource, peer, node):
             words = {"path": library, "node": node, "peer": peer}
             differs = Phrase("{path} is in the loader's cache on {peer}, but not on {node}.", **words)
             step = Phrase("Compare /etc/ld.so.conf.d, and run ldconfig on {node}.", **words)
@@ -85,14 +85,14 @@ def probe_library(inquiry: Inquiry, library: str) -> ProbeResult:
 
 def _damaged_package_fault(inquiry: Inquiry, library: str) -> Fault | None:
     """Report a missing library whose package is installed."""
-    packages = packages_of(inquiry.incident, inquiry.node)
+    packages = packages_of(inquiry.data, inquiry.node)
     package = min((name for name in packages if _provides_library(name, library)), key=len, default=None)
     if package is None:
         return None
     words = {"library": library, "package": package, "node": inquiry.node}
     fact = Phrase("The package {package} should provide it, and is installed on {node}.", **words)
     step = Phrase("Reinstall {package} on {node}:", **words)
-    fix = inquiry.on_node(step, *install_package(inquiry.incident, package, again=True))
+    fix = inquiry.on_node(step, *install_package(inquiry.data, package, again=True))
     title = Phrase("the library {library} is missing", **words)
     return Fault(CERTAIN, library, title, parts=(inquiry.fact(fact, packages[package].source),), fix=fix)
 
@@ -105,8 +105,8 @@ def _provides_library(package: str, library: str) -> bool:
 
 def agent_fault(inquiry: Inquiry) -> Fault | None:
     """Report that the agent of the resource is not installed, or that its unit is masked."""
-    incident, node = inquiry.incident, inquiry.node
-    agent, unit = agent_on(incident, node, inquiry.trouble.agent), unit_of(incident, node, inquiry.trouble.agent)
+    data, node = inquiry.data, inquiry.node
+    agent, unit = agent_on(data, node, inquiry.trouble.agent), unit_of(data, node, inquiry.trouble.agent)
     if unit and (fault := probe_unit(inquiry, unit.name).fault_with(LIKELY)) and fault.kind == UNIT_MASKED:
         return fault._replace(rc=OcfRc.UNKNOWN_ERROR)
     if agent is None or agent.installed:
@@ -114,7 +114,7 @@ def agent_fault(inquiry: Inquiry) -> Fault | None:
     words = {"agent": agent.name, "node": node}
     fact = inquiry.fact(Phrase("The agent {agent} is not installed on {node}.", **words), agent.source)
     step = Phrase("Install {agent} on {node}. Then have the cluster look there again:", **words)
-    fix = step, reprobe_command(incident, inquiry.resource, node)
+    fix = step, reprobe_command(data, inquiry.resource, node)
     return Fault(LIKELY, agent.name, "", (fact,), fix, kind="no-agent", rc=OcfRc.NOT_INSTALLED)
 
 
@@ -123,9 +123,9 @@ def probe_unit(inquiry: Inquiry, name: str) -> ProbeResult:
 
     One that is not in the list of unit files may still exist, as an init script or an instance of a template.
     """
-    if loaded := unit_on(inquiry.incident, inquiry.node, name).get_property("LoadState"):
+    if loaded := unit_on(inquiry.data, inquiry.node, name).get_property("LoadState"):
         state, source = loaded.value, loaded.source
-    elif file := unit_of(inquiry.incident, inquiry.node, f"systemd:{name}"):
+    elif file := unit_of(inquiry.data, inquiry.node, f"systemd:{name}"):
         state, source = file.state, file.source
     else:
         return NOT_KNOWN
@@ -148,10 +148,10 @@ def _account_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the missing accounts that the service runs under, or that a message about an account names."""
     used = {value for name, value in inquiry.parameters.items() if ACCOUNT_PARAMETER.search(name)}
     for node in (inquiry.node, *inquiry.peers[:1]):
-        used |= {need.thing for need in needs_of(inquiry.incident, node, inquiry.resource, "user", "account")}
+        used |= {need.thing for need in needs_of(inquiry.data, node, inquiry.resource, "user", "account")}
     messages = (message for message in inquiry.messages if Error.LOGIN not in message.errors)
     named = {name for message in messages for name in message.names}
-    for account in system_of(inquiry.incident, inquiry.node).accounts:
+    for account in system_of(inquiry.data, inquiry.node).accounts:
         fault = probe_account(inquiry, account.name).fault
         if fault and account.name in named:
             yield fault._replace(confidence=CERTAIN if fault.is_new else LIKELY)
@@ -161,8 +161,8 @@ def _account_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 def probe_account(inquiry: Inquiry, name: str) -> ProbeResult:
     """Probe whether an account exists.  One that no node has may be a database's own."""
-    local_account = account_of(inquiry.incident, inquiry.node, name)
-    others = ((peer, account_of(inquiry.incident, peer, name)) for peer in inquiry.peers)
+    local_account = account_of(inquiry.data, inquiry.node, name)
+    others = ((peer, account_of(inquiry.data, peer, name)) for peer in inquiry.peers)
     peer, peer_account = next(((peer, account) for peer, account in others if account and account.exists), (None, None))
     if local_account is None:
         return NOT_KNOWN
@@ -186,7 +186,7 @@ def _steps_to_create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -
     """Return the step that creates an account with the UID that it has on `peer`, unless that is known to be taken."""
     words = {"account": name, "node": inquiry.node, "peer": peer}
     holder = next(
-        (account.name for account in system_of(inquiry.incident, inquiry.node).accounts if account.uid == uid), None
+        (account.name for account in system_of(inquiry.data, inquiry.node).accounts if account.uid == uid), None
     )
     if holder:
         step = Phrase(
@@ -214,11 +214,11 @@ def missing_package_fault(inquiry: Inquiry) -> Fault | None:
     wanted = inquiry.trouble.agent_type.lower().removesuffix(".service")
     names, installed = (
         re.compile(_PACKAGES_BY_AGENT.get(wanted) or re.escape(wanted)),
-        packages_of(inquiry.incident, inquiry.node),
+        packages_of(inquiry.data, inquiry.node),
     )
     if not installed or any(map(names.fullmatch, installed)):
         return None
-    package = next(filter(names.fullmatch, packages_of(inquiry.incident, inquiry.peers[0])), None)
+    package = next(filter(names.fullmatch, packages_of(inquiry.data, inquiry.peers[0])), None)
     if not package:
         return None
     return _package_fault(inquiry, package, POSSIBLE, *_peer_only_title_and_part(inquiry, inquiry.peers[0], package))
@@ -226,23 +226,23 @@ def missing_package_fault(inquiry: Inquiry) -> Fault | None:
 
 def _package_fault(inquiry: Inquiry, package: str, confidence: Confidence, title: str, part: Part) -> Fault:
     step = Phrase("Install {package} on {node}:", package=package, node=inquiry.node)
-    fix = inquiry.on_node(step, *install_package(inquiry.incident, package))
+    fix = inquiry.on_node(step, *install_package(inquiry.data, package))
     return Fault(confidence, package, title, (part,), fix, kind="no-package")
 
 
 def _peer_only_title_and_part(inquiry: Inquiry, peer: str, package: str) -> tuple[Phrase, Part]:
     words = {"package": package, "peer": peer, "node": inquiry.node}
     differs = Phrase("{peer} has the package {package}; {node} does not.", **words)
-    part = inquiry.difference(differs, packages_of(inquiry.incident, peer)[package].source)
+    part = inquiry.difference(differs, packages_of(inquiry.data, peer)[package].source)
     return Phrase("the package {package} is not installed", **words), part
 
 
 def _packages_only_on_peers(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
-    installed = packages_of(inquiry.incident, inquiry.node)
+    installed = packages_of(inquiry.data, inquiry.node)
     if not installed:
         return
     for peer in inquiry.peers[:1]:
-        for package in packages_of(inquiry.incident, peer):
+        for package in packages_of(inquiry.data, peer):
             if package not in installed and _confidence(inquiry, package) is not None:
                 yield package, _peer_only_title_and_part(inquiry, peer, package)
 
@@ -250,7 +250,7 @@ def _packages_only_on_peers(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phras
 def _removed_packages(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
     """Yield the packages that were removed for good after the resource last started on the node, and before it failed."""
     since_us, failed_us = inquiry.last_good_start_us, inquiry.trouble.time_us
-    latest = {change.package: change for change in system_of(inquiry.incident, inquiry.node).package_changes}
+    latest = {change.package: change for change in system_of(inquiry.data, inquiry.node).package_changes}
     for package, change in latest.items():
         if (
             change.action == "removed"

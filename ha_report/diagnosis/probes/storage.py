@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import linked_resources
 from ha_report.cluster.config.lookups import agent_type, resource_of
 from ha_report.cluster.event_lookups import END_OF_TIME, between
@@ -58,7 +58,7 @@ def storage_faults(inquiry: Inquiry, storage_events: list[Event]) -> Iterator[Fa
     if not node_events:
         return
     for resource in _file_systems(inquiry):
-        stack = _device_stack(inquiry.incident, inquiry.node, resource.parameters.get("device", ""))
+        stack = _device_stack(inquiry.data, inquiry.node, resource.parameters.get("device", ""))
         if len(stack) == 1 and (volume := _unnamed_volume(inquiry, resource, errors)):
             stack[volume] = None
         ends = (event for event in errors if event.value != _file_system_of(event))  # the others are of its device
@@ -75,7 +75,7 @@ def _unnamed_volume(inquiry: Inquiry, resource: ConfiguredResource, errors: list
     failed = {name for name in map(_file_system_of, errors) if name and name.startswith("dm-")}
     paths = (path for message in inquiry.messages if _IO_ERROR.search(message.words) for path in message.paths)
     is_mapped = "/" in resource.parameters.get("device", "").removeprefix("/dev/")
-    is_affected = any(provider_of(inquiry.incident, path, None) == resource for path in paths)
+    is_affected = any(provider_of(inquiry.data, path, None) == resource for path in paths)
     return failed.pop() if is_mapped and is_affected and len(failed) == 1 else None
 
 
@@ -120,10 +120,10 @@ def _kernel_message_part(inquiry: Inquiry, event: Event) -> Part:
 
 def _file_systems(inquiry: Inquiry) -> list[ConfiguredResource]:
     """Return the relevant Filesystem resources: the failed one, those with a mentioned path, and those ordered before it."""
-    incident = inquiry.incident
+    data = inquiry.data
     paths = (path for message in (*inquiry.messages, *inquiry.context) for path in message.paths)
-    resources = [resource_of(incident, inquiry.resource), *(provider_of(incident, path, None) for path in paths)]
-    resources += [resource_of(incident, name) for name in linked_resources(incident, "order", inquiry.resource)]
+    resources = [resource_of(data, inquiry.resource), *(provider_of(data, path, None) for path in paths)]
+    resources += [resource_of(data, name) for name in linked_resources(data, "order", inquiry.resource)]
     return list(
         {
             resource.id: resource for resource in resources if resource and agent_type(resource.agent) == "Filesystem"
@@ -144,14 +144,14 @@ def _disk_of(event: Event, stack: dict[str, Source | None]) -> str | None:
     return disk
 
 
-def _device_stack(incident: Incident, node: str, device: str) -> dict[str, Source | None]:
+def _device_stack(data: ClusterData, node: str, device: str) -> dict[str, Source | None]:
     """Return the names of a device and of all below it, each with the line that shows it there."""
     devices: dict[str, Source | None] = {_kernel_name(device.removeprefix("/dev/").removeprefix("mapper/")): None}
     pending = [*devices]
     while pending:
         name = pending.pop()
         group = re.split(r"(?<!-)-(?!-)", name)[0].replace("--", "-") + "/"
-        for layer in _layers(incident, node):
+        for layer in _layers(data, node):
             if layer.upper in (name, group) and layer.lower not in devices:
                 devices[layer.lower] = layer.source
                 pending.append(layer.lower)
@@ -165,8 +165,8 @@ def _kernel_name(name: str) -> str:
     return name
 
 
-@per_incident
-def _layers(incident: Incident, node: str) -> list[Layer]:
+@per_cluster
+def _layers(data: ClusterData, node: str) -> list[Layer]:
     """Return the storage layers that lsblk, pvs and drbd.conf show.
 
     lsblk omits inactive volumes, so each volume group is also a layer, named "group/".
@@ -175,9 +175,9 @@ def _layers(incident: Incident, node: str) -> list[Layer]:
     lsblk_parents: list[tuple[int, str]] = []
     drbd: dict[str, str] = {}
     resource = "drbd"
-    files = (entry.path for entry in incident.inputs if entry.node == node)
+    files = (entry.path for entry in data.inputs if entry.node == node)
     for file in (path for path in files if path.endswith(("/disks.txt", "/drbd.conf", "/lsblk"))):
-        for line in incident.quotes.around(Source(file, 1), 0, _MAX_LINES):
+        for line in data.quotes.around(Source(file, 1), 0, _MAX_LINES):
             source = Source(line.file, line.line)
             if match := _LSBLK.match(line.text):
                 lsblk_parents = [
@@ -225,7 +225,7 @@ def _disk_error_fault(
     check = Phrase("Repair or replace {disk} on {node}, or the paths to it, first. Check their state:", **words)
     fix = inquiry.on_node(check, system.DISKS, system.DISK_PATHS) if disk else ()
     if file_system_error and inquiry.trouble.lasts is not False and inquiry.trouble.operation != "stop":
-        fix += tuple(repair_file_system(inquiry.incident, resource.id, inquiry.node, device))
+        fix += tuple(repair_file_system(inquiry.data, resource.id, inquiry.node, device))
     is_reported = inquiry.reports(Error.READ_ONLY) or any(
         _IO_ERROR.search(message.words) for message in inquiry.messages
     )

@@ -3,7 +3,7 @@
 Sources: the agents ping, ifspeed, attribute, SysInfo and Health* of Pacemaker, and ethmonitor of resource-agents.
 """
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, configured_resources
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.diagnosis.advice import networking, system, watch_attributes
@@ -28,11 +28,11 @@ _DEFAULT_NAMES = {
 _MAX_TARGETS = 3
 
 
-@per_incident
-def attribute_setters(incident: Incident) -> dict[str | None, ConfiguredResource]:
+@per_cluster
+def attribute_setters(data: ClusterData) -> dict[str | None, ConfiguredResource]:
     """Return the resource that sets each node attribute."""
     setters: dict[str | None, ConfiguredResource] = {}
-    for resource in configured_resources(incident):
+    for resource in configured_resources(data):
         agent = agent_type(resource.agent)
         if agent in _DEFAULT_NAMES:
             default = _DEFAULT_NAMES[agent].format(interface=resource.parameters.get("interface", ""), id=resource.id)
@@ -40,15 +40,15 @@ def attribute_setters(incident: Incident) -> dict[str | None, ConfiguredResource
     return setters
 
 
-def reason_for_attribute_value(incident: Incident, setter: ConfiguredResource, attribute: Reason) -> Reason:
+def reason_for_attribute_value(data: ClusterData, setter: ConfiguredResource, attribute: Reason) -> Reason:
     """Return the condition on the node that made an agent set an attribute to its value."""
     agent, (file, line) = agent_type(setter.agent), setter.source
     text = Phrase("{resource} ({agent}) sets {name}", resource=setter.id, agent=agent, name=attribute.name)
     step = Phrase("Fix what {resource} reports. It then updates {name}:", resource=setter.id, name=attribute.name)
-    steps = step, watch_attributes(incident)
+    steps = step, watch_attributes(data)
     reason = Reason("set-by-agent", text, line, resource=setter.id, node=attribute.node, file=file, steps=steps)
     if agent in _PING_AGENTS:
-        return _ping_reason(incident, setter, attribute.value, reason)
+        return _ping_reason(data, setter, attribute.value, reason)
     if agent in CONNECTIVITY_AGENTS and attribute.value == "0":
         return _interface_reason(setter, reason)
     if agent == "SysInfo" and "min_disk_free" in setter.parameters:
@@ -56,7 +56,7 @@ def reason_for_attribute_value(incident: Incident, setter: ConfiguredResource, a
     return reason
 
 
-def _ping_reason(incident: Incident, setter: ConfiguredResource, value: str | None, reason: Reason) -> Reason:
+def _ping_reason(data: ClusterData, setter: ConfiguredResource, value: str | None, reason: Reason) -> Reason:
     """Interpret a ping attribute, whose value is the number of responding targets times the multiplier."""
     hosts, multiplier = setter.parameters.get("host_list", "").split(), setter.parameters.get("multiplier", "1")
     words = {"resource": setter.id, "hosts": alternatives(hosts), "node": reason.node}
@@ -67,7 +67,7 @@ def _ping_reason(incident: Incident, setter: ConfiguredResource, value: str | No
         return reason._replace(steps=(step,))
     else:
         clause = Phrase("{node} cannot reach all ping targets", **words)
-    if blocks := tuple(blocked_ping_reasons(incident, reason.node, hosts)):
+    if blocks := tuple(blocked_ping_reasons(data, reason.node, hosts)):
         return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(), because=blocks)
     step = Phrase("Bring the ping target back, or correct the host_list of {resource}. Test it on each node:", **words)
     pings = (networking.REACHABLE.fill(ip=host) for host in hosts[:_MAX_TARGETS] or ["ADDRESS"])

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes, stack_facts
 from ha_report.cluster.model.firewall import FirewallRule
 from ha_report.cluster.nodes.firewall import Packet, probe_firewall, rule_against_connection
@@ -13,24 +13,24 @@ from ha_report.translation import Phrase
 _QNETD_PORT = "5403"
 
 
-def blocked_ping_reasons(incident: Incident, node: str | None, hosts: Sequence[str]) -> Iterator[Reason]:
+def blocked_ping_reasons(data: ClusterData, node: str | None, hosts: Sequence[str]) -> Iterator[Reason]:
     """Yield the first rule that blocks a node's pings to any of `hosts`."""
     for host in hosts:
         protocol = "icmpv6" if ":" in host else "icmp"
         ping = Packet("out", protocol, receiver=host)
-        if rule := probe_firewall(incident, node, ping).blocked_by:
+        if rule := probe_firewall(data, node, ping).blocked_by:
             yield _firewall_reason(rule, node, Phrase("pings to {host}", host=host))
             return
 
 
-def blocked_quorum_server_reasons(incident: Incident) -> Iterator[Reason]:
+def blocked_quorum_server_reasons(data: ClusterData) -> Iterator[Reason]:
     """Yield for each node the rule that keeps it from the qnetd server that corosync.conf names."""
-    settings = {setting.name: setting.value for facts in stack_facts(incident) for setting in facts.settings}
+    settings = {setting.name: setting.value for facts in stack_facts(data) for setting in facts.settings}
     host, port = settings.get("quorum.device.net.host"), settings.get("quorum.device.net.port", _QNETD_PORT)
     if not host or not port.isdecimal():
         return
-    for node in known_nodes(incident):
-        if rule := rule_against_connection(incident, node, host, int(port[:9])):
+    for node in known_nodes(data):
+        if rule := rule_against_connection(data, node, host, int(port[:9])):
             yield _firewall_reason(rule, node, Phrase("connections to the quorum server {host}", host=host))
 
 

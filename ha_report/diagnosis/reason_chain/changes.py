@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.changes.model import COMMAND, FILE, SETTING, TICKET, Change
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of
 from ha_report.cluster.config.service_names import programs_of
 from ha_report.facts.all_facts import facts_of_resource
@@ -27,20 +27,20 @@ _CHANGES_FIREWALL = lazy_compile(
 _KINDS_SET_BY_AGENT = ("no-connectivity", "disk-space", "set-by-agent")
 
 
-def last_change(incident: Incident, reason: Reason) -> Iterator[Reason]:
+def last_change(data: ClusterData, reason: Reason) -> Iterator[Reason]:
     """Yield the latest change to what a reason names, if the files have one."""
-    facts = change_facts(incident)
-    if change := next((candidate for candidate in reversed(facts) if _concerns(incident, candidate, reason)), None):
+    facts = change_facts(data)
+    if change := next((candidate for candidate in reversed(facts) if _concerns(data, candidate, reason)), None):
         file, line = next(iter(change.sources), (None, None))
-        yield Reason(CHANGE, describe_start(incident, [facts[change]]).text, line, file=file)
+        yield Reason(CHANGE, describe_start(data, [facts[change]]).text, line, file=file)
 
 
-def last_promotion_us(incident: Incident, name: str) -> int:
+def last_promotion_us(data: ClusterData, name: str) -> int:
     """Return when an instance of a resource was last promoted; 0 if the files do not show it."""
-    return max((fact.span[0] for fact in facts_of_resource(incident, name, FactKind.PROMOTED)), default=0)
+    return max((fact.span[0] for fact in facts_of_resource(data, name, FactKind.PROMOTED)), default=0)
 
 
-def _concerns(incident: Incident, change: Change, reason: Reason) -> bool:
+def _concerns(data: ClusterData, change: Change, reason: Reason) -> bool:
     if reason.kind == "firewall":
         return change.node == reason.node and bool(_CHANGES_FIREWALL.match(change.command_text))
     if change.kind == SETTING:
@@ -51,7 +51,7 @@ def _concerns(incident: Incident, change: Change, reason: Reason) -> bool:
     if change.kind == FILE:
         if reason.kind != "no-promotion-score" or reason.resource is None:
             return False
-        return _is_edit_after_promotion(incident, change, reason.resource)
+        return _is_edit_after_promotion(data, change, reason.resource)
     if change.kind == TICKET:
         return change.subject == reason.name
     return change.subject == reason.element
@@ -72,7 +72,7 @@ def _changes_setting_of(change: Change, reason: Reason) -> bool:
     )
 
 
-def _is_edit_after_promotion(incident: Incident, change: Change, name: str) -> bool:
+def _is_edit_after_promotion(data: ClusterData, change: Change, name: str) -> bool:
     """Say whether a file of a replicated service was changed after its last promotion."""
-    is_service_file = any(program in change.subject for program in programs_of(agent_of(incident, name)))
-    return is_service_file and change.time_us > last_promotion_us(incident, name) > 0
+    is_service_file = any(program in change.subject for program in programs_of(agent_of(data, name)))
+    return is_service_file and change.time_us > last_promotion_us(data, name) > 0

@@ -6,7 +6,7 @@ A failure explains why a resource stopped.  These reasons explain why it stays d
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.diagnosis.reason_chain.changes import CHANGE
@@ -47,29 +47,29 @@ class Obstacles(NamedTuple):
         """Return the lines that prove `reasons`."""
         return [Source(reason.file or self.file, reason.line) for reason in reasons if reason.line]
 
-    def parts(self, incident: Incident, title: str) -> tuple[Part, ...]:
+    def parts(self, data: ClusterData, title: str) -> tuple[Part, ...]:
         """Return a part with evidence for each reason that is not already in the title."""
         chain = merge_across_nodes((*self.links, *(link for root in self.roots for link in links_of(root))))
         causes = [link for link in chain if link.kind != CHANGE and link.text not in title][:_MAX_LINKS]
         changes = [link for link in chain if link.kind == CHANGE][:MAX_REASONS]
         return tuple(
-            Part(aspect, link.text + ".", quotes(incident, self.sources([link])), is_trigger=link.kind == CHANGE)
+            Part(aspect, link.text + ".", quotes(data, self.sources([link])), is_trigger=link.kind == CHANGE)
             for aspect, links in ((Aspect.CAUSE, causes), (Aspect.CHANGED, changes))
             for link in links
         )
 
-    def proof(self, incident: Incident) -> tuple[Evidence, ...]:
+    def proof(self, data: ClusterData) -> tuple[Evidence, ...]:
         """Return the lines of the chain."""
         chain = merge_across_nodes(link for root in self.roots[:MAX_REASONS] for link in links_of(root))
-        return quotes(incident, self.sources((*chain, *self.links)))
+        return quotes(data, self.sources((*chain, *self.links)))
 
-    def remedy(self, incident: Incident) -> tuple[str, ...]:
+    def remedy(self, data: ClusterData) -> tuple[str, ...]:
         """Return the steps that remove the reasons."""
         steps: list[str] = []
         roots = [root for root in self.roots if not is_by_design(root)]
-        if all(is_node_state(root) and not remedies(incident, root) for root in roots):
+        if all(is_node_state(root) and not remedies(data, root) for root in roots):
             roots = [*self.roots]
-        for remedy in dict.fromkeys(remedies(incident, root) for root in roots[:MAX_REASONS]):
+        for remedy in dict.fromkeys(remedies(data, root) for root in roots[:MAX_REASONS]):
             if steps[-len(remedy) :][:1] == [*remedy[:1]] and not remedy[2:]:
                 steps += remedy[1:]  # one sentence introduces both commands
             else:
@@ -77,64 +77,60 @@ class Obstacles(NamedTuple):
         return tuple(steps)
 
 
-@per_incident
-def unintended_outages(incident: Incident) -> frozenset[str]:
+@per_cluster
+def unintended_outages(data: ClusterData) -> frozenset[str]:
     """Return the resources that are meant to run or to be promoted at the end of the files, and are not known to be."""
-    return impaired_resources(incident).difference(stopped_as_configured(incident))
+    return impaired_resources(data).difference(stopped_as_configured(data))
 
 
-@per_incident
-def outage_chains(incident: Incident) -> dict[str, list[Reason]]:
+@per_cluster
+def outage_chains(data: ClusterData) -> dict[str, list[Reason]]:
     """Map each resource with an outage to all its reasons and their causes in the newest CIB."""
     chains = {}
-    for name in sorted(unintended_outages(incident))[:_MAX_RESOURCES]:
-        main_reasons = (reason for answer in latest_answers(incident, name) for reason in answer.reasons[:1])
-        chains[name] = [link for reason in main_reasons for link in links_of(with_origins(incident, reason))]
+    for name in sorted(unintended_outages(data))[:_MAX_RESOURCES]:
+        main_reasons = (reason for answer in latest_answers(data, name) for reason in answer.reasons[:1])
+        chains[name] = [link for reason in main_reasons for link in links_of(with_origins(data, reason))]
     return chains
 
 
-@per_incident
-def obstacles(incident: Incident) -> dict[str, Obstacles]:
+@per_cluster
+def obstacles(data: ClusterData) -> dict[str, Obstacles]:
     """Return the stopped resources that the cluster may start on no node, with the reasons."""
-    stopped = [name for name in stopped_everywhere(incident) if is_down_now(incident, name) is not False]
+    stopped = [name for name in stopped_everywhere(data) if is_down_now(data, name) is not False]
     by_resource = {}
-    for name in [*stopped, *hidden_banned_resources(incident)][:_MAX_RESOURCES]:
-        answers = latest_answers(incident, name)
+    for name in [*stopped, *hidden_banned_resources(data)][:_MAX_RESOURCES]:
+        answers = latest_answers(data, name)
         if answers and all(answer.verdict == NodeVerdict.MAY_NOT_RUN and answer.reasons for answer in answers):
-            by_resource[name] = _obstacles_from(incident, answers)
-        elif unconnected := list(unconnected_remote_reasons(incident, answers)):
+            by_resource[name] = _obstacles_from(data, answers)
+        elif unconnected := list(unconnected_remote_reasons(data, answers)):
             by_resource[name] = Obstacles("", tuple(unconnected), is_after_failure=False)
-        elif status_reasons := reasons_without_cib(incident, name):
-            roots = tuple(with_origins(incident, reason) for reason in status_reasons)
+        elif status_reasons := reasons_without_cib(data, name):
+            roots = tuple(with_origins(data, reason) for reason in status_reasons)
             by_resource[name] = Obstacles("", roots, any(map(is_after_failure, status_reasons)))
     return by_resource
 
 
-def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
+def promotion_obstacles(data: ClusterData, name: str) -> Obstacles | None:
     """Return why no running instance may be promoted, and why the resource runs on no other node.
 
     Return None if no instance runs, or if any may be promoted.
     """
-    answers = [
-        answer for answer in latest_answers(incident, name) if answer.reasons or answer.verdict == NodeVerdict.RUNS
-    ]
+    answers = [answer for answer in latest_answers(data, name) if answer.reasons or answer.verdict == NodeVerdict.RUNS]
     running = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS]
     if not running or not all(answer.reasons and answer.reasons[0].kind in PROMOTION_BLOCKERS for answer in running):
         return None
     absent = (answer for answer in answers if answer.verdict == NodeVerdict.MAY_NOT_RUN)
-    return _obstacles_from(
-        incident, [*running, *(answer for answer in absent if answer.reasons[0].kind != "clone-max")]
-    )
+    return _obstacles_from(data, [*running, *(answer for answer in absent if answer.reasons[0].kind != "clone-max")])
 
 
-def _obstacles_from(incident: Incident, answers: list[PlacementAnswer]) -> Obstacles:
-    state, main_reasons = latest_evaluation(incident), [_deciding_reason(answer) for answer in answers]
+def _obstacles_from(data: ClusterData, answers: list[PlacementAnswer]) -> Obstacles:
+    state, main_reasons = latest_evaluation(data), [_deciding_reason(answer) for answer in answers]
     roots = dict.fromkeys(root for reason in main_reasons for root in without_dependencies(reason))
     follows_failure = any(
         is_after_failure(link) for answer in answers for reason in answer.reasons for link in links_of(reason)
     )
     links = tuple(reason for reason in main_reasons if reason not in roots)[:1]
-    chains = tuple(with_origins(incident, root) for root in sorted(roots, key=_reason_sort_key))
+    chains = tuple(with_origins(data, root) for root in sorted(roots, key=_reason_sort_key))
     return Obstacles(state.file if state else "", chains, follows_failure, links)
 
 
@@ -159,11 +155,9 @@ def is_by_design(reason: Reason) -> bool:
     return reason.kind == "remote-node" or {cause.kind for cause in reason.because} == {"built-in-attribute"}
 
 
-def banning_attributes(incident: Incident) -> set[str | None]:
+def banning_attributes(data: ClusterData) -> set[str | None]:
     """Return the node attributes by which a rule keeps a resource down."""
-    roots = (
-        root for blocking in obstacles(incident).values() if not blocking.is_after_failure for root in blocking.roots
-    )
+    roots = (root for blocking in obstacles(data).values() if not blocking.is_after_failure for root in blocking.roots)
     return {link.name for root in roots for link in links_of(root) if link.kind == "node-attribute"}
 
 
@@ -172,16 +166,16 @@ def is_node_state(reason: Reason) -> bool:
     return reason.kind.startswith("node-")
 
 
-def is_held_by_setting(incident: Incident, name: str) -> bool:
+def is_held_by_setting(data: ClusterData, name: str) -> bool:
     """Say whether a resource would stay down even if none of its operations had failed."""
-    blocking = obstacles(incident).get(name)
-    return blocking is not None and not blocking.is_after_failure and all_have_remedies(incident, blocking)
+    blocking = obstacles(data).get(name)
+    return blocking is not None and not blocking.is_after_failure and all_have_remedies(data, blocking)
 
 
-def all_have_remedies(incident: Incident, blocking: Obstacles) -> bool:
+def all_have_remedies(data: ClusterData, blocking: Obstacles) -> bool:
     """Say whether each reason has a remedy, unlike a clone with more instances than nodes, or an unknown reason."""
     return all(
-        root.kind in ("node-away", "remote-node", "remote-offline", "guest-offline") or remedies(incident, root)
+        root.kind in ("node-away", "remote-node", "remote-offline", "guest-offline") or remedies(data, root)
         for root in blocking.roots
     )
 

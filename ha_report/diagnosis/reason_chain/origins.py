@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes, parameters_of, stack_facts
 from ha_report.cluster.event_lookups import events_about, time_or_end
 from ha_report.cluster.model.core import has_name
@@ -33,28 +33,26 @@ from ha_report.wording.phrases import shortened
 _MAX_DEPTH = 8  # prevents loops: a rule can ban the resource that sets its attribute
 
 
-@per_incident
-def with_origins(incident: Incident, reason: Reason, depth: int = 0) -> Reason:
+@per_cluster
+def with_origins(data: ClusterData, reason: Reason, depth: int = 0) -> Reason:
     """Attach the full chain of causes to a reason that applies at the end of the files."""
     causes = reason.because
     if not causes and depth < _MAX_DEPTH and (find := _ORIGINS.get(reason.kind)):
-        causes = tuple(find(incident, reason))
-    deeper = (with_origins(incident, cause, depth + 1) for cause in causes)
-    return reason._replace(because=(*deeper, *last_change(incident, reason)))
+        causes = tuple(find(data, reason))
+    deeper = (with_origins(data, cause, depth + 1) for cause in causes)
+    return reason._replace(because=(*deeper, *last_change(data, reason)))
 
 
-@per_incident
-def latest_answers(incident: Incident, name: str) -> list[PlacementAnswer]:
+@per_cluster
+def latest_answers(data: ClusterData, name: str) -> list[PlacementAnswer]:
     """Return the scheduler's answers for a resource in the newest CIB; none without one."""
-    state = latest_evaluation(incident)
+    state = latest_evaluation(data)
     return state.explainer().answers(name) if state else []
 
 
-def _why_stopped(incident: Incident, name: str, node: str | None = None) -> list[Reason]:
+def _why_stopped(data: ClusterData, name: str, node: str | None = None) -> list[Reason]:
     """Return why a resource may not run on a node, or on any cluster node."""
-    answers = [
-        answer for answer in latest_answers(incident, name) if node in (None, answer.node) and answer.node != name
-    ]
+    answers = [answer for answer in latest_answers(data, name) if node in (None, answer.node) and answer.node != name]
     if any(answer.verdict != NodeVerdict.MAY_NOT_RUN for answer in answers):
         return []
     main_reasons = (reason for answer in answers for reason in answer.reasons[:1])
@@ -65,21 +63,21 @@ def _why_stopped(incident: Incident, name: str, node: str | None = None) -> list
     )
 
 
-def _attribute_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
-    setter = attribute_setters(incident).get(reason.name)
+def _attribute_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:
+    setter = attribute_setters(data).get(reason.name)
     if setter is None:
         return
-    is_stopped = reason.node in resource_location(incident, setter.id).stopped
+    is_stopped = reason.node in resource_location(data, setter.id).stopped
     if reason.kind == "health":
-        measured = reason_for_attribute_value(incident, setter, reason)
-        yield _stale_health_reason(incident, reason, measured) if is_stopped else measured
+        measured = reason_for_attribute_value(data, setter, reason)
+        yield _stale_health_reason(data, reason, measured) if is_stopped else measured
     elif is_stopped or reason.value is None:
-        yield _not_measured_reason(incident, setter.id, reason, is_stopped=is_stopped)
+        yield _not_measured_reason(data, setter.id, reason, is_stopped=is_stopped)
     else:
-        yield reason_for_attribute_value(incident, setter, reason)
+        yield reason_for_attribute_value(data, setter, reason)
 
 
-def _stale_health_reason(incident: Incident, health: Reason, measured: Reason) -> Reason:
+def _stale_health_reason(data: ClusterData, health: Reason, measured: Reason) -> Reason:
     """Mark a health value as stale: without allow-unhealthy-nodes, bad health also stops the agent that measures it."""
     words = {"resource": measured.resource, "node": health.node}
     text = Phrase("{resource} is stopped on {node}, so it cannot report a recovery", **words)
@@ -88,33 +86,33 @@ def _stale_health_reason(incident: Incident, health: Reason, measured: Reason) -
         measured = measured._replace(text=clause, clause=clause)
     step = Phrase("Fix what {resource} reported. Then delete the attribute, which nothing else resets:", **words)
     because = *measured.because, Reason("not-measured", text, node=health.node)
-    return measured._replace(because=because, steps=(step, *remedies(incident, health)[1:]))
+    return measured._replace(because=because, steps=(step, *remedies(data, health)[1:]))
 
 
-def _not_measured_reason(incident: Incident, setter: str, reason: Reason, *, is_stopped: bool) -> Reason:
+def _not_measured_reason(data: ClusterData, setter: str, reason: Reason, *, is_stopped: bool) -> Reason:
     words = {"resource": setter, "name": reason.name, "node": reason.node}
     if is_stopped:
         clause = Phrase("{resource}, which sets {name}, is not running on {node}", **words)
     else:
         clause = Phrase("{resource} has not set {name} on {node}", **words)
-    causes = tuple(_why_stopped(incident, setter, reason.node))
+    causes = tuple(_why_stopped(data, setter, reason.node))
     check = (
         Phrase("Make sure that {resource} runs on each node. Then check {name}:", **words),
-        watch_attributes(incident),
+        watch_attributes(data),
     )
-    repair = remedies(incident, causes[0]) if causes else ()
+    repair = remedies(data, causes[0]) if causes else ()
     steps = repair or check
     return Reason("not-measured", clause, resource=setter, node=reason.node, because=causes, clause=clause, steps=steps)
 
 
-def _promotion_score_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
+def _promotion_score_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:
     """Yield the agent's latest warning about the node since the last promotion, or else the latest logged there."""
     name, node = reason.resource, reason.node
     if name is None or node is None:
         return
-    starts = (fact.span[0] for fact in facts_of_resource(incident, name, FactKind.RAN) if fact.node == node)
-    since_us = max([last_promotion_us(incident, name), *starts])
-    warnings = events_about(incident, [name], "agent-warning", "agent-error")
+    starts = (fact.span[0] for fact in facts_of_resource(data, name, FactKind.RAN) if fact.node == node)
+    since_us = max([last_promotion_us(data, name), *starts])
+    warnings = events_about(data, [name], "agent-warning", "agent-error")
     recent = [event for event in warnings if time_or_end(event) >= since_us]
     warnings_about_node = [event for event in recent if has_name(event.text, node, of_node=True)]
     for event in (warnings_about_node or [event for event in recent if event.writer == node])[-1:]:
@@ -122,12 +120,12 @@ def _promotion_score_origins(incident: Incident, reason: Reason) -> Iterator[Rea
         yield Reason("agent-message", text, event.line, file=event.file)
 
 
-def _ticket_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
-    state, ticket = latest_evaluation(incident), reason.name
+def _ticket_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:
+    state, ticket = latest_evaluation(data), reason.name
     if ticket is None:
         return
     recorded = state.placement.cluster.tickets.get(ticket, {}) if state else {}
-    grant_times = (fact.span[0] for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket)
+    grant_times = (fact.span[0] for fact in facts_of(data, FactKind.TICKET) if fact.detail == ticket)
     if is_true(recorded.get("granted")):
         clause = Phrase("the ticket {ticket} is in standby", ticket=ticket)
         steps = (
@@ -135,7 +133,7 @@ def _ticket_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
             cluster_daemons.ACTIVATE_TICKET.fill(ticket=ticket),
         )
         yield Reason("ticket-standby", Phrase("The ticket is granted, but in standby"), clause=clause, steps=steps)
-    elif problems := list(daemon_problem_reasons(incident, "boothd", max(grant_times, default=0))):
+    elif problems := list(daemon_problem_reasons(data, "boothd", max(grant_times, default=0))):
         yield problems[0]._replace(clause=problems[0].text)
     elif recorded.get("owner") in NO_OWNER:
         clause = Phrase("booth has granted the ticket {ticket} to no site", ticket=ticket)
@@ -145,29 +143,29 @@ def _ticket_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
         yield Reason("ticket-owned", Phrase("booth has granted the ticket, and decides where it goes"), steps=steps)
 
 
-def daemon_problem_reasons(incident: Incident, program: str, since_us: int) -> Iterator[Reason]:
+def daemon_problem_reasons(data: ClusterData, program: str, since_us: int) -> Iterator[Reason]:
     """Yield the problems that a daemon has reported since `since_us`: errors first, and newest first."""
-    problems = (problem for problem in daemon_problems(incident) if program in problem.symptom.programs)
+    problems = (problem for problem in daemon_problems(data) if program in problem.symptom.programs)
     recent = (problem for problem in problems if time_or_end(problem.events[-1]) >= since_us)
     for problem in sorted(
         recent, key=lambda problem: (problem.severity != "error", -untimed_first(problem.events[-1]))
     ):
-        yield _reason_from_problem(incident, problem)
+        yield _reason_from_problem(data, problem)
 
 
-def _reason_from_problem(incident: Incident, problem: DaemonProblem) -> Reason:
+def _reason_from_problem(data: ClusterData, problem: DaemonProblem) -> Reason:
     names, event = {"node": problem.node or Phrase("this node"), **problem.names}, problem.events[-1]
-    steps = tuple(expand_steps(incident, problem.symptom.remedy, names))
+    steps = tuple(expand_steps(data, problem.symptom.remedy, names))
     return Reason("daemon-problem", Phrase(problem.symptom.title, **names), event.line, file=event.file, steps=steps)
 
 
-def missing_vote_reasons(incident: Incident) -> Iterator[Reason]:
+def missing_vote_reasons(data: ClusterData) -> Iterator[Reason]:
     """Yield the nodes and the quorum device whose votes a partition lacks."""
-    for node in known_nodes(incident):
-        if is_node_up(incident, node) is not True and node not in remote_nodes(incident):
+    for node in known_nodes(data):
+        if is_node_up(data, node) is not True and node not in remote_nodes(data):
             yield Reason("missing-vote", Phrase("There is no vote from {node}", node=node), node=node)
-    for facts in [stack for stack in stack_facts(incident) if stack.quorate is False and stack.device_votes == 0][-1:]:
-        (file, line), causes = facts.sources["device_votes"], tuple(why_no_device_vote(incident))
+    for facts in [stack for stack in stack_facts(data) if stack.quorate is False and stack.device_votes == 0][-1:]:
+        (file, line), causes = facts.sources["device_votes"], tuple(why_no_device_vote(data))
         check = (
             Phrase("Check on each node whether the device is connected, and if not, why:"),
             cluster_daemons.QDEVICE_STATUS,
@@ -176,17 +174,15 @@ def missing_vote_reasons(incident: Incident) -> Iterator[Reason]:
         yield Reason("missing-device-vote", text, line, file=file, because=causes[:1], steps=() if causes else check)
 
 
-def why_no_device_vote(incident: Incident) -> Iterator[Reason]:
+def why_no_device_vote(data: ClusterData) -> Iterator[Reason]:
     """Yield the firewall rules that cut off the quorum server, and then what corosync-qdevice reports."""
-    yield from (
-        with_origins(incident, reason) for reason in merge_across_nodes(blocked_quorum_server_reasons(incident))
-    )
-    yield from daemon_problem_reasons(incident, "corosync-qdevice", 0)
+    yield from (with_origins(data, reason) for reason in merge_across_nodes(blocked_quorum_server_reasons(data)))
+    yield from daemon_problem_reasons(data, "corosync-qdevice", 0)
 
 
-def _capacity_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
+def _capacity_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:
     """Yield the resource that takes most of the capacity which another one lacks on a node."""
-    state, name = latest_evaluation(incident), reason.name
+    state, name = latest_evaluation(data), reason.name
     if state is None or name is None:
         return
     resources = [part for top in state.placement.cluster.resources for part in top.walk()]
@@ -213,9 +209,9 @@ def _capacity_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     )
 
 
-def _pending_fencing_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
+def _pending_fencing_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:
     """Yield the nodes that have to be fenced before a planned start (`requires` in Pacemaker Explained)."""
-    state = latest_evaluation(incident)
+    state = latest_evaluation(data)
     if not state or reason.name != "requires":
         return
     for node in state.placement.cluster.nodes:
@@ -225,53 +221,51 @@ def _pending_fencing_origins(incident: Incident, reason: Reason) -> Iterator[Rea
             yield Reason("fencing-pending", text, node=node.name, because=(lost,))
 
 
-def _connection_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
+def _connection_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:
     """Yield why a remote node's connection, or a guest node's container, is down."""
     name = reason.resource
     if name is None:
         return
-    causes = _why_stopped(incident, name)
-    since_us = max((fact.span[0] for fact in facts_of_resource(incident, name, FactKind.RAN)), default=0)
-    problems = [problem for problem in daemon_problems(incident) if remote_node_of(incident, problem) == name]
+    causes = _why_stopped(data, name)
+    since_us = max((fact.span[0] for fact in facts_of_resource(data, name, FactKind.RAN)), default=0)
+    problems = [problem for problem in daemon_problems(data) if remote_node_of(data, problem) == name]
     if not causes or any(map(is_after_failure, causes)):
         yield from (
-            _reason_from_problem(incident, problem)
-            for problem in problems
-            if time_or_end(problem.events[-1]) >= since_us
+            _reason_from_problem(data, problem) for problem in problems if time_or_end(problem.events[-1]) >= since_us
         )
     yield from causes
 
 
-def unconnected_remote_reasons(incident: Incident, answers: list[PlacementAnswer]) -> Iterator[Reason]:
+def unconnected_remote_reasons(data: ClusterData, answers: list[PlacementAnswer]) -> Iterator[Reason]:
     """Yield the remote nodes that have shut down, but on which the scheduler would start a resource at its next run."""
     for answer in answers:
         node, is_planned = answer.node, any(reason.kind == "starts" for reason in answer.reasons)
-        absence = lasting_absence(incident, node) if is_planned and node in remote_nodes(incident) else None
+        absence = lasting_absence(data, node) if is_planned and node in remote_nodes(data) else None
         if absence and absence.how == "request":
             text = Phrase("Pacemaker Remote on {node} was shut down, and the cluster has not reconnected", node=node)
             step = Phrase(
                 "Make sure that pacemaker_remote is running on {node}. Then have the cluster reconnect:", node=node
             )
             file, line = next(iter(absence.sources), (None, None))
-            steps = step, reprobe_command(incident, node)
+            steps = step, reprobe_command(data, node)
             yield Reason("remote-offline", text, line, file=file, node=node, resource=node, clause=text, steps=steps)
 
 
-def remote_node_of(incident: Incident, problem: DaemonProblem) -> str | None:
+def remote_node_of(data: ClusterData, problem: DaemonProblem) -> str | None:
     """Return the remote node that a daemon's report names, by its name or its address."""
-    for node in sorted(remote_nodes(incident)):
-        if not {node, (parameters_of(incident, node) or {}).get("server", node)}.isdisjoint(problem.names.values()):
+    for node in sorted(remote_nodes(data)):
+        if not {node, (parameters_of(data, node) or {}).get("server", node)}.isdisjoint(problem.names.values()):
             return node
     return None
 
 
-_ORIGINS: dict[str, Callable[[Incident, Reason], Iterator[Reason]]] = {
+_ORIGINS: dict[str, Callable[[ClusterData, Reason], Iterator[Reason]]] = {
     "node-attribute": _attribute_origins,
     "health": _attribute_origins,
     "no-promotion-score": _promotion_score_origins,
     "capacity": _capacity_origins,
     "ticket": _ticket_origins,
-    "no-quorum": lambda incident, _reason: missing_vote_reasons(incident),
+    "no-quorum": lambda data, _reason: missing_vote_reasons(data),
     "remote-offline": _connection_origins,
     "guest-offline": _connection_origins,
     "starts": _pending_fencing_origins,

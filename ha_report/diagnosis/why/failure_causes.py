@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.operations.failure_wording import reported_reason
 from ha_report.cluster.operations.folded_failures import failures
@@ -20,26 +20,26 @@ from ha_report.translation import Phrase
 
 
 def with_failure_causes(
-    incident: Incident, answers: Iterable[PlacementAnswer], until_us: int | None
+    data: ClusterData, answers: Iterable[PlacementAnswer], until_us: int | None
 ) -> list[PlacementAnswer]:
     """Attach the cause of the latest failure up to `until_us` to each reason that results from a failure."""
 
     def explained(reason: Reason) -> Reason:
         if reason.because:
             return reason._replace(because=tuple(map(explained, reason.because)))
-        cause = _cause(incident, reason, until_us) if is_after_failure(reason) else None
+        cause = _cause(data, reason, until_us) if is_after_failure(reason) else None
         return reason._replace(because=(cause,)) if cause else reason
 
     return [answer._replace(reasons=tuple(map(explained, answer.reasons))) for answer in answers]
 
 
-def _cause(incident: Incident, reason: Reason, until_us: int | None) -> Reason | None:
+def _cause(data: ClusterData, reason: Reason, until_us: int | None) -> Reason | None:
     """Return the title of the finding about the failure behind a reason, or else what the agent reported."""
     if reason.resource is None:
         return None
     matching = [
         (untimed_first(failure), number)
-        for number, failure in enumerate(failures(incident))
+        for number, failure in enumerate(failures(data))
         if base_name(failure.resource) == base_name(reason.resource)
         and reason.node in (None, failure.node)
         # Scheduler inputs have whole seconds.
@@ -48,15 +48,15 @@ def _cause(incident: Incident, reason: Reason, until_us: int | None) -> Reason |
     if not matching:
         return None
     _, number = max(matching)
-    if finding := _findings_by_failure(incident).get(number):
+    if finding := _findings_by_failure(data).get(number):
         return Reason("failure", finding.title, proof=finding.evidence)
-    reported = reported_reason(incident, failures(incident)[number])
+    reported = reported_reason(data, failures(data)[number])
     return Reason("failure", Phrase("The agent reported: {reason}", reason=reported)) if reported else None
 
 
-@per_incident
-def _findings_by_failure(incident: Incident) -> dict[int, Finding]:
+@per_cluster
+def _findings_by_failure(data: ClusterData) -> dict[int, Finding]:
     """Map the index of each failure to the first finding that explains it."""
-    findings = findings_of(incident)
-    explained = list(zip(findings, failures_of_each(incident, findings), strict=True))
+    findings = findings_of(data)
+    explained = list(zip(findings, failures_of_each(data, findings), strict=True))
     return {number: finding for finding, numbers in reversed(explained) for number in numbers}

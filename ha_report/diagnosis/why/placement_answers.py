@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.model.core import Source
 from ha_report.diagnosis.causes.probed_causes import start_obstacles
@@ -26,9 +26,9 @@ MAX_ANSWERS_FOR_ALL_RESOURCES = 300  # above this, only resources that are held 
 MAX_ANSWERS = 800
 
 
-def answers_of(incident: Incident) -> ClusterAnswers | None:
+def answers_of(data: ClusterData) -> ClusterAnswers | None:
     """Return the answers for the newest CIB, or None if no CIB has a status section."""
-    state = latest_evaluation(incident)
+    state = latest_evaluation(data)
     if state is None:
         return None
     from ha_report.placement.held_back import instances_by_name, is_held_back  # noqa: PLC0415 - a report without a CIB needs no scheduler
@@ -44,8 +44,7 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
             _parent(instances[name][0]),
             name in held_back,
             tuple(
-                _node_answer(incident, state.file, answer)
-                for answer in up_to_date_answers(incident, explainer.answers(name))
+                _node_answer(data, state.file, answer) for answer in up_to_date_answers(data, explainer.answers(name))
             ),
         )
         for name in chosen
@@ -53,24 +52,24 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
     return ClusterAnswers(utc(state.time_us), tuple(row for row in rows if row.nodes), len(instances) - len(chosen))
 
 
-def up_to_date_answers(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
+def up_to_date_answers(data: ClusterData, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
     """Update the answers to the end of the files, and add faults that would prevent a start on an allowed node."""
     present = (
-        answer._replace(reasons=tuple(with_origins(incident, reason) for reason in answer.reasons))
-        for answer in with_later_stops(incident, answers)
+        answer._replace(reasons=tuple(with_origins(data, reason) for reason in answer.reasons))
+        for answer in with_later_stops(data, answers)
     )
-    return [_with_start_reasons(incident, answer) for answer in present]
+    return [_with_start_reasons(data, answer) for answer in present]
 
 
-def _with_start_reasons(incident: Incident, answer: PlacementAnswer) -> PlacementAnswer:
+def _with_start_reasons(data: ClusterData, answer: PlacementAnswer) -> PlacementAnswer:
     if answer.verdict != NodeVerdict.MAY_RUN:
         return answer
-    return answer._replace(reasons=(*_start_reasons(incident, answer), *answer.reasons))
+    return answer._replace(reasons=(*_start_reasons(data, answer), *answer.reasons))
 
 
-def _start_reasons(incident: Incident, answer: PlacementAnswer) -> Iterator[Reason]:
-    for name in primitives_in(incident, answer.resource):
-        for fault in start_obstacles(incident, name, answer.node):
+def _start_reasons(data: ClusterData, answer: PlacementAnswer) -> Iterator[Reason]:
+    for name in primitives_in(data, answer.resource):
+        for fault in start_obstacles(data, name, answer.node):
             fact = fault.parts[0].sentence
             if fault.rc:
                 text = Phrase("{fact} The start of {resource} there would fail", fact=fact, resource=name)
@@ -85,16 +84,14 @@ def _parent(resource: Resource) -> str | None:
     return parent.element.attrib.get("id", parent.id) if parent is not None else None
 
 
-def _node_answer(incident: Incident, file: str, answer: PlacementAnswer) -> NodeAnswer:
-    reasons = tuple(_reason(incident, file, reason) for reason in answer.reasons)
+def _node_answer(data: ClusterData, file: str, answer: PlacementAnswer) -> NodeAnswer:
+    reasons = tuple(_reason(data, file, reason) for reason in answer.reasons)
     return NodeAnswer(answer.node, answer.verdict.value, answer.role, answer.stays, reasons)
 
 
-def _reason(incident: Incident, file: str, reason: Reason) -> AnswerReason:
+def _reason(data: ClusterData, file: str, reason: Reason) -> AnswerReason:
     causes = tuple(CibStatement(cause.text + ".", _source(file, cause)) for cause in _causes(reason))
-    return AnswerReason(
-        reason.kind, reason.text + ".", _source(file, reason), causes, tuple(remedies(incident, reason))
-    )
+    return AnswerReason(reason.kind, reason.text + ".", _source(file, reason), causes, tuple(remedies(data, reason)))
 
 
 def _causes(reason: Reason) -> Iterator[Reason]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.operations.failure_wording import reported_reason
@@ -28,21 +28,21 @@ _USAGE = lazy_compile(r"\s*-{1,2}\w")  # the usage of a command that the agent c
 _MAX_RESTARTS = 3  # more in a row are summarised in one step
 
 
-@per_incident
-def fact_steps(incident: Incident) -> list[FactStep]:
+@per_cluster
+def fact_steps(data: ClusterData) -> list[FactStep]:
     """Return the steps of the incident in order of time, those without a time last.  Only neighbours share a sentence."""
     story: list[FactStep] = []
-    for (kind, is_end), run in groupby(boundaries(incident), lambda item: (item.fact.kind, item.is_end)):
+    for (kind, is_end), run in groupby(boundaries(data), lambda item: (item.fact.kind, item.is_end)):
         facts = [boundary.fact for boundary in run]
         if kind is FactKind.RESTARTED:
-            new_steps = _restart_steps(incident, facts)
+            new_steps = _restart_steps(data, facts)
         else:
-            new_steps = _boundary_steps(incident, facts, is_end=is_end)
+            new_steps = _boundary_steps(data, facts, is_end=is_end)
         story += sorted(new_steps, key=time_or_end)
     return story
 
 
-def _restart_steps(incident: Incident, facts: Sequence[Fact]) -> Iterator[FactStep]:
+def _restart_steps(data: ClusterData, facts: Sequence[Fact]) -> Iterator[FactStep]:
     """Yield one step for a resource that was restarted again and again, and the usual ones for the others."""
     by_resource_and_node = grouped(facts, lambda fact: (fact.resource, fact.node))
     for similar in by_resource_and_node.values():
@@ -51,13 +51,13 @@ def _restart_steps(incident: Incident, facts: Sequence[Fact]) -> Iterator[FactSt
                 displayed_time(similar[0]).time_us,
                 "restarted",
                 tuple(similar),
-                describe_recurrence(similar, time_formatter(incident)),
+                describe_recurrence(similar, time_formatter(data)),
             )
     infrequent = [fact for fact in facts if len(by_resource_and_node[fact.resource, fact.node]) <= _MAX_RESTARTS]
-    yield from _boundary_steps(incident, infrequent, is_end=False)
+    yield from _boundary_steps(data, infrequent, is_end=False)
 
 
-def _boundary_steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterator[FactStep]:
+def _boundary_steps(data: ClusterData, facts: Sequence[Fact], *, is_end: bool) -> Iterator[FactStep]:
     """Yield the steps for the starts or ends of `facts`.  Outputs show each step's time, so sentences omit exact ones."""
     for similar in group_similar(facts, by_end=is_end):
         times = [FactBoundary(fact, is_end).time for fact in similar]
@@ -65,11 +65,11 @@ def _boundary_steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) 
         is_exact = all(
             bounds.width_us is not None and bounds.width_us <= APPROXIMATE_TIME for bounds in times
         ) and not are_apart(times)
-        formatter = None if is_exact and first.occurrences == 1 else time_formatter(incident)
+        formatter = None if is_exact and first.occurrences == 1 else time_formatter(data)
         if not is_end:
-            statement = describe_start(incident, [_without_end(fact) for fact in similar], formatter)
+            statement = describe_start(data, [_without_end(fact) for fact in similar], formatter)
             yield FactStep(
-                time.time_us, start_step_kind(first), tuple(similar), statement, common_reason(incident, similar)
+                time.time_us, start_step_kind(first), tuple(similar), statement, common_reason(data, similar)
             )
         elif end := describe_end(similar, formatter):
             yield FactStep(time.time_us, END_STEP_KINDS[first.kind], tuple(similar), end)
@@ -80,22 +80,22 @@ def _without_end(fact: Fact) -> Fact:
     return fact._replace(end=None) if fact.kind is FactKind.DOWN else fact
 
 
-def common_reason(incident: Incident, facts: Sequence[Fact]) -> str | None:
+def common_reason(data: ClusterData, facts: Sequence[Fact]) -> str | None:
     """Return the reason that the agents gave for failures, if it is the same for all."""
     if facts[0].kind is not FactKind.FAILED or facts[0].how in ("not running", "timed out"):
         return None
-    reasons = {_reason(incident, _failures_by_id(incident)[fact.id]) for fact in facts}
+    reasons = {_reason(data, _failures_by_id(data)[fact.id]) for fact in facts}
     return reasons.pop() if len(reasons) == 1 else None
 
 
-def _reason(incident: Incident, failure: Failure) -> str | None:
-    reason = reported_reason(incident, failure)
+def _reason(data: ClusterData, failure: Failure) -> str | None:
+    reason = reported_reason(data, failure)
     if reason and _USAGE.match(reason):
-        texts = [agent_message(event).rstrip(".") for event in lines_of_agent(incident, failure)]
+        texts = [agent_message(event).rstrip(".") for event in lines_of_agent(data, failure)]
         return next((text for text in reversed(texts) if text and not _USAGE.match(text)), None)
     return reason
 
 
-@per_incident
-def _failures_by_id(incident: Incident) -> dict[str, Failure]:
-    return {fact.id: failure for failure, fact in failed_facts(incident).items()}
+@per_cluster
+def _failures_by_id(data: ClusterData) -> dict[str, Failure]:
+    return {fact.id: failure for failure, fact in failed_facts(data).items()}

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, Change, describe_change
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_UPGRADE
@@ -27,7 +27,7 @@ class _Batch(NamedTuple):
     changes: list[Change]
 
 
-def with_change_steps(incident: Incident, story: Sequence[FactStep]) -> list[FactStep]:
+def with_change_steps(data: ClusterData, story: Sequence[FactStep]) -> list[FactStep]:
     """Merge the changes into the story of the asked window.
 
     A step with a time in whole seconds sorts at the end of that second.
@@ -39,14 +39,14 @@ def with_change_steps(incident: Incident, story: Sequence[FactStep]) -> list[Fac
         is_rounded = step.kind != "changed" and step.time_us % SECOND == 0
         return step.time_us + SECOND - 1 if is_rounded else step.time_us
 
-    steps = merge(change_steps(incident), story, key=sort_key)
-    return [step for step in steps if incident.asked.holds(step.time_us)]
+    steps = merge(change_steps(data), story, key=sort_key)
+    return [step for step in steps if data.asked.holds(step.time_us)]
 
 
-@per_incident
-def change_steps(incident: Incident) -> list[FactStep]:
+@per_cluster
+def change_steps(data: ClusterData) -> list[FactStep]:
     """Return the steps of the changes in order of time."""
-    batches = _batches(changes_of(incident))
+    batches = _batches(changes_of(data))
     single = [change for batch in batches if len(batch.changes) <= _MAX_SEPARATE_STEPS for change in batch.changes]
     summarised = (
         (batch.changes, _summary_sentence(batch)) for batch in batches if len(batch.changes) > _MAX_SEPARATE_STEPS
@@ -54,7 +54,7 @@ def change_steps(incident: Incident) -> list[FactStep]:
     steps = [
         FactStep(changes[0].time_us, "changed", facts, statement_of(_with_earliest_time(changes[0], sentence), facts))
         for changes, sentence in (*_merge_across_nodes(single), *summarised)
-        if (facts := tuple(fact for change in changes for fact in _facts_of_change(incident, change)))
+        if (facts := tuple(fact for change in changes for fact in _facts_of_change(data, change)))
     ]
     return sorted(steps, key=time_or_end)
 
@@ -70,13 +70,13 @@ def _merge_across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change
             yield run, sentence
 
 
-def _facts_of_change(incident: Incident, change: Change) -> list[Fact]:
+def _facts_of_change(data: ClusterData, change: Change) -> list[Fact]:
     """Return the fact for a change; for a reboot, its BOOTED fact."""
-    if change in change_facts(incident):
-        return [change_facts(incident)[change]]
+    if change in change_facts(data):
+        return [change_facts(data)[change]]
     return [
         boot
-        for boot in facts_during(incident, (change.time_us, change.time_us), FactKind.BOOTED)
+        for boot in facts_during(data, (change.time_us, change.time_us), FactKind.BOOTED)
         if boot.node == change.node
     ]
 

@@ -1,6 +1,6 @@
 """Recognises failures from before the logs, which only a status or the CIB still records."""
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
 from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state import impaired_resources, is_fence_device_down
@@ -8,27 +8,27 @@ from ha_report.results.finding import Finding
 from ha_report.times import microseconds
 
 
-def is_older_than_logs(incident: Incident, time_us: int) -> bool:
+def is_older_than_logs(data: ClusterData, time_us: int) -> bool:
     """Return whether a time is before the first line of all logs, so that only a status output or the CIB records it."""
-    begin = _begin_of_logs(incident)
+    begin = _begin_of_logs(data)
     return begin is not None and time_us < begin
 
 
-@per_incident
-def _begin_of_logs(incident: Incident) -> int | None:
+@per_cluster
+def _begin_of_logs(data: ClusterData) -> int | None:
     """Return the first time in the logs.  A file that is given beside a bundle does not extend the bundle's period."""
-    status_files = {snapshot.file for snapshot in incident.snapshots}
-    logs = (entry for entry in incident.inputs if entry.path not in status_files)
+    status_files = {snapshot.file for snapshot in data.snapshots}
+    logs = (entry for entry in data.inputs if entry.path not in status_files)
     begins = {entry.path: entry.first_time_us for entry in logs if entry.first_time_us is not None}
-    gathered = [time_us for path, time_us in begins.items() if path in incident.gathered]
+    gathered = [time_us for path, time_us in begins.items() if path in data.gathered]
     return min(gathered or begins.values(), default=None)
 
 
-def is_outdated(incident: Incident, finding: Finding) -> bool:
+def is_outdated(data: ClusterData, finding: Finding) -> bool:
     """Return whether a finding is about a failure that predates the logs and no longer keeps anything down."""
-    if finding.time is None or not is_older_than_logs(incident, microseconds(finding.time)):
+    if finding.time is None or not is_older_than_logs(data, microseconds(finding.time)):
         return False
     if finding.resource is not None:
         name = base_name(finding.resource)
-        return name not in impaired_resources(incident) and not is_fence_device_down(incident, name)
-    return finding.node is None or is_node_up(incident, finding.node) is True
+        return name not in impaired_resources(data) and not is_fence_device_down(data, name)
+    return finding.node is None or is_node_up(data, finding.node) is True

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import BRIEF_OUTAGE, ROUNDING
@@ -45,30 +45,28 @@ class FactBoundary(NamedTuple):
         return displayed_time(self.fact)
 
 
-def boundaries(incident: Incident) -> list[FactBoundary]:
+def boundaries(data: ClusterData) -> list[FactBoundary]:
     """Return the boundaries that the story includes, in order of time; those without a time come last."""
     selected = [
-        *map(FactBoundary, facts_of(incident, *_ALWAYS_INCLUDED)),
-        *map(FactBoundary, filter(_is_notable, facts_of(incident, *_OFTEN_ROUTINE))),
+        *map(FactBoundary, facts_of(data, *_ALWAYS_INCLUDED)),
+        *map(FactBoundary, filter(_is_notable, facts_of(data, *_OFTEN_ROUTINE))),
         *(
             boundary
-            for boundary in _resource_boundaries(incident)
-            if boundary.fact.resource and is_user_service(incident, boundary.fact.resource)
+            for boundary in _resource_boundaries(data)
+            if boundary.fact.resource and is_user_service(data, boundary.fact.resource)
         ),
-        *_node_boundaries(incident),
-        *_ping_boundaries(incident),
-        *_mode_boundaries(incident),
+        *_node_boundaries(data),
+        *_ping_boundaries(data),
+        *_mode_boundaries(data),
     ]
     failure_lines = {
-        (fact.time_us, source.file): source.line
-        for fact in facts_of(incident, FactKind.FAILED)
-        for source in fact.sources
+        (fact.time_us, source.file): source.line for fact in facts_of(data, FactKind.FAILED) for source in fact.sources
     }
-    return sorted(selected, key=lambda boundary: _sort_key(incident, boundary, failure_lines))
+    return sorted(selected, key=lambda boundary: _sort_key(data, boundary, failure_lines))
 
 
 def _sort_key(
-    incident: Incident, boundary: FactBoundary, failure_lines: dict[tuple[int | None, str], int]
+    data: ClusterData, boundary: FactBoundary, failure_lines: dict[tuple[int | None, str], int]
 ) -> tuple[int, int]:
     """Return the sort key.  Many logs have no fractions of a second, so the line decides whether a start preceded a failure."""
     fact, time_us = boundary.fact, boundary.time.time_us
@@ -79,7 +77,7 @@ def _sort_key(
     elif boundary.is_end and fact.kind in (FactKind.RAN, FactKind.PROMOTED) and fact.time_us != time_us:
         rank = _KIND_ORDER.index(FactKind.DOWN)
     elif fact.kind is FactKind.BANNED and fact.follows and time_us is not None:
-        time_us = last_of(time_us, fact_with_id(incident, fact.follows).time_us)
+        time_us = last_of(time_us, fact_with_id(data, fact.follows).time_us)
     if time_us is None:
         return END_OF_TIME, rank
     return time_us, rank
@@ -96,15 +94,15 @@ def _is_notable(fact: Fact) -> bool:
     return fact.how != "constraint" and fact.begin.earliest_us is not None
 
 
-def _resource_boundaries(incident: Incident) -> Iterator[FactBoundary]:
+def _resource_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     """Yield moves and outages, and the starts and stops that are part of neither."""
-    transfers = facts_of(incident, *TRANSFERS)
-    outages = [fact for fact in facts_of(incident, FactKind.DOWN, FactKind.UNSEEN) if _needs_step(incident, fact)]
+    transfers = facts_of(data, *TRANSFERS)
+    outages = [fact for fact in facts_of(data, FactKind.DOWN, FactKind.UNSEEN) if _needs_step(data, fact)]
     yield from map(FactBoundary, (*transfers, *outages))
     starts = {(fact.resource, fact.node, fact.end) for fact in transfers}
-    starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(incident, FactKind.RAN_TWICE)}
+    starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(data, FactKind.RAN_TWICE)}
     stops = {(fact.resource, fact.begin.latest_us) for fact in (*transfers, *outages)}
-    for run in facts_of(incident, FactKind.RAN, FactKind.PROMOTED):
+    for run in facts_of(data, FactKind.RAN, FactKind.PROMOTED):
         if run.how == "started" and (
             run.kind is FactKind.PROMOTED or (run.resource, run.node, run.begin) not in starts
         ):
@@ -113,44 +111,44 @@ def _resource_boundaries(incident: Incident) -> Iterator[FactBoundary]:
             yield FactBoundary(run, is_end=True)
 
 
-def _needs_step(incident: Incident, outage: Fact) -> bool:
+def _needs_step(data: ClusterData, outage: Fact) -> bool:
     """Say whether the start of an outage gets a step: not if the resource may never have run, or just moved."""
     if outage.node is None or outage.time_us is None or outage.how in INTENDED_DOWNTIME:
         return False
     if outage.kind is FactKind.UNSEEN:
         return outage.lasts and outage.how in (PeriodCause.FAILURE.value, PeriodCause.LOST_NODE.value)
-    return not facts_following(incident, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > BRIEF_OUTAGE
+    return not facts_following(data, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > BRIEF_OUTAGE
 
 
-def _node_boundaries(incident: Incident) -> Iterator[FactBoundary]:
+def _node_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     """Yield the losses and returns of nodes and links.  The fencing of a running node has its own step."""
-    for fact in facts_of(incident, FactKind.ABSENT, FactKind.LINK_DOWN, FactKind.SPLIT):
+    for fact in facts_of(data, FactKind.ABSENT, FactKind.LINK_DOWN, FactKind.SPLIT):
         if fact.length.latest_us is not None and fact.length.latest_us < ROUNDING and fact.how == Onset.LEFT.value:
             continue  # corosync formed two memberships in a row
         is_fenced = fact.how in (Onset.FENCED.value, Onset.UNKNOWN.value) and facts_following(
-            incident, fact, FactKind.FENCED
+            data, fact, FactKind.FENCED
         )
         is_departure_unknown = fact.how == Onset.UNKNOWN.value and fact.begin.earliest_us is None
         if not (fact.kind is FactKind.SPLIT or is_fenced or is_departure_unknown):
             yield FactBoundary(fact)
-        if is_recovery(incident, fact) and not is_departure_unknown:
+        if is_recovery(data, fact) and not is_departure_unknown:
             yield FactBoundary(fact, is_end=True)
 
 
-def _ping_boundaries(incident: Incident) -> Iterator[FactBoundary]:
+def _ping_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     """Yield when a log shows that a node lost its ping target, and reached it again."""
-    for fact in facts_of(incident, FactKind.PING_LOST):
+    for fact in facts_of(data, FactKind.PING_LOST):
         if fact.how == "fell":
             yield FactBoundary(fact)
         if fact.end and fact.end.latest_us:
             yield FactBoundary(fact, is_end=True)
 
 
-def _mode_boundaries(incident: Incident) -> Iterator[FactBoundary]:
+def _mode_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     """Yield when standby and maintenance mode began and ended, unless a change says who did that."""
-    change_times = {fact.time_us for fact in facts_of(incident, FactKind.CHANGED)}
-    statuses = {snapshot.file for snapshot in incident.snapshots}
-    for fact in facts_of(incident, FactKind.STANDBY, FactKind.MAINTENANCE):
+    change_times = {fact.time_us for fact in facts_of(data, FactKind.CHANGED)}
+    statuses = {snapshot.file for snapshot in data.snapshots}
+    for fact in facts_of(data, FactKind.STANDBY, FactKind.MAINTENANCE):
         is_logged = any(source.file not in statuses for source in fact.sources[:1])
         if fact.time_us not in change_times and (is_logged or fact.begin.earliest_us):
             yield FactBoundary(fact)

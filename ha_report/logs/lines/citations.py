@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
@@ -14,29 +14,29 @@ _JOINT = lazy_compile(r"…|[;:,.] ")  # where a quotation may leave something o
 _LAYOUT = lazy_compile(r"&#?\w{2,4};|#0\d\d|\\+[nrt]|\x1b\[[\d;]*m|[\W_]")
 
 
-def cite(incident: Incident, words: str, sources: Iterable[Source]) -> tuple[str, tuple[Evidence, ...]]:
+def cite(data: ClusterData, words: str, sources: Iterable[Source]) -> tuple[str, tuple[Evidence, ...]]:
     """Return a quotation with its lines, which are at or near one of `sources`.
 
     Words that are not there, as they were inferred from a status, give way to those of the only source.
     """
     pieces = [*filter(None, map(_letters, _JOINT.split(words)))]
-    candidates = [incident.quotes.evidence(source) for source in sorted(sources)[:_MAX_SOURCES]]
+    candidates = [data.quotes.evidence(source) for source in sorted(sources)[:_MAX_SOURCES]]
     for line in candidates:
         if all(piece in _letters(line.text) for piece in pieces):
             return words, (line,)
     for line in candidates:
-        if lines := _lines_with(incident, pieces, line):
+        if lines := _lines_with(data, pieces, line):
             return words, lines
     if (
         len(candidates) == 1 and 0 < len(candidates[0].text) < MAX_QUOTE_LENGTH
     ):  # else the words may be in its unread rest
-        return incident.fields_of(candidates[0].text).message.strip(), (candidates[0],)
+        return data.fields_of(candidates[0].text).message.strip(), (candidates[0],)
     return words, tuple(line for line in candidates[:1] if len(line.text) >= MAX_QUOTE_LENGTH)
 
 
-def _lines_with(incident: Incident, pieces: Sequence[str], first: Evidence) -> tuple[Evidence, ...]:
+def _lines_with(data: ClusterData, pieces: Sequence[str], first: Evidence) -> tuple[Evidence, ...]:
     """Return the lines nearest to `first` that have the pieces; none if a piece is missing."""
-    nearby = incident.quotes.line_range(first.file, max(first.line - _NEARBY_LINES, 1), first.line + _NEARBY_LINES)
+    nearby = data.quotes.line_range(first.file, max(first.line - _NEARBY_LINES, 1), first.line + _NEARBY_LINES)
     runs: list[tuple[Evidence, ...]] = [*zip(nearby, strict=True), *pairwise(nearby)]
     runs.sort(key=lambda run: (len(run), abs(run[0].line - first.line), run[0].line < first.line))
     letters = {run: "".join(_letters(line.text) for line in run) for run in runs}

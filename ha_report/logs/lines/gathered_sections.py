@@ -1,18 +1,18 @@
 """Reads, on demand, a collected file whose sections each begin with a line "==> NAME"."""
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence
 
 _HEADING, _MAX_LINES = "==> ", 5000
 
 
-@per_incident
-def gathered_sections(incident: Incident, node: str, name: str) -> dict[str, list[Evidence]]:
+@per_cluster
+def gathered_sections(data: ClusterData, node: str, name: str) -> dict[str, list[Evidence]]:
     """Return the lines below each heading of the file with that name."""
     sections: dict[str, list[Evidence]] = {}
-    for file in (entry.path for entry in incident.inputs if entry.node == node and entry.path.endswith(f"/{name}")):
+    for file in (entry.path for entry in data.inputs if entry.node == node and entry.path.endswith(f"/{name}")):
         lines: list[Evidence] = []
-        for line in incident.quotes.line_range(file, 1, _MAX_LINES):
+        for line in data.quotes.line_range(file, 1, _MAX_LINES):
             if line.text.startswith(_HEADING):
                 lines = sections[line.text.removeprefix(_HEADING)] = []
             elif line.text:

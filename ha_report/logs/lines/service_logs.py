@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.model.core import Evidence, Source
@@ -45,14 +45,14 @@ class _Section(NamedTuple):
     lines: tuple[Evidence, ...]
 
 
-def errors_in_service_log(incident: Incident, trouble: Trouble, *, with_logs: bool = True) -> list[Evidence]:
+def errors_in_service_log(data: ClusterData, trouble: Trouble, *, with_logs: bool = True) -> list[Evidence]:
     """Return the error lines near the failure, from the service's configuration tests and logs."""
-    if not trouble.resource or not _log_sections(incident, trouble.node):
+    if not trouble.resource or not _log_sections(data, trouble.node):
         return []
     service = _service_name(trouble)
-    failure_stamps, before_s = _failure_stamps(incident, trouble), _operation_duration_s(incident, trouble)
+    failure_stamps, before_s = _failure_stamps(data, trouble), _operation_duration_s(data, trouble)
     errors: list[Evidence] = []
-    for section in _log_sections(incident, trouble.node):
+    for section in _log_sections(data, trouble.node):
         if section.path.startswith("systemctl "):  # of all units of the cluster
             service_tag = re.compile(rf"\s{re.escape(service)}[\w.-]*(?:\[\d+\])?: ")
             errors += [
@@ -63,7 +63,7 @@ def errors_in_service_log(incident: Incident, trouble: Trouble, *, with_logs: bo
         elif section.is_test:
             if service and service in section.path:
                 errors += section.lines
-        elif with_logs and is_log_of(incident, trouble, section.path):
+        elif with_logs and is_log_of(data, trouble, section.path):
             errors += [
                 line
                 for line in _lines_near_failure(section.lines, failure_stamps, before_s)
@@ -73,18 +73,18 @@ def errors_in_service_log(incident: Incident, trouble: Trouble, *, with_logs: bo
 
 
 def service_log_between(
-    incident: Incident, trouble: Trouble, node: str | None, begin_us: int, end_us: int
+    data: ClusterData, trouble: Trouble, node: str | None, begin_us: int, end_us: int
 ) -> Iterator[tuple[int, str, Evidence]]:
     """Yield the lines of a period in the service's logs on `node`, each with its time in whole seconds and its log's path."""
-    if trouble.time_us is None or not trouble.resource or not _log_sections(incident, node):
+    if trouble.time_us is None or not trouble.resource or not _log_sections(data, node):
         return
-    offsets_s = (second_of_day - trouble.time_us // SECOND for second_of_day, _ in _failure_stamps(incident, trouble))
+    offsets_s = (second_of_day - trouble.time_us // SECOND for second_of_day, _ in _failure_stamps(data, trouble))
     zones_s = {
         (round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S + _MAX_WEST_OFFSET_S) % DAY_S - _MAX_WEST_OFFSET_S
         for seconds in offsets_s
     }
-    for section in _log_sections(incident, node):
-        if not section.is_test and is_log_of(incident, trouble, section.path):
+    for section in _log_sections(data, node):
+        if not section.is_test and is_log_of(data, trouble, section.path):
             second = None
             for line in section.lines:
                 if (stamp := stamp_of(line.text)) is not None:
@@ -108,15 +108,15 @@ def _service_name(trouble: Trouble) -> str:
     return re.sub(r"@.*|\.service$", "", trouble.agent_type)
 
 
-def is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
+def is_log_of(data: ClusterData, trouble: Trouble, path: str) -> bool:
     """Say whether a log is where the failed service usually writes, is named after it, or is in its parameters or output."""
     place = place_of(path)
     if place and trouble.resource and trouble.agent_type in place.agents:
-        parameters = parameters_of(incident, trouble.resource)
+        parameters = parameters_of(data, trouble.resource)
         return not parameters or is_trace_of(trouble.agent_type, parameters, path)
     service = _service_name(trouble)
     usual_path = log_path_regex(service) or (service and rf"/log/{re.escape(service)}[/.]")
-    configured = (value for value in dict(parameters_of(incident, trouble.resource) or {}).values() if value[:1] == "/")
+    configured = (value for value in dict(parameters_of(data, trouble.resource) or {}).values() if value[:1] == "/")
     is_expected_path = bool(usual_path and re.search(usual_path, path)) or any(map(path.endswith, configured))
     has_service_name = any(
         matches_program_name(part, trouble.speakers) for part in path.partition("/log/")[2].split("/") if part
@@ -124,40 +124,40 @@ def is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
     return (
         is_expected_path
         or has_service_name
-        or (trouble.resource, path) in _logs_in_output(incident)
-        or _is_named_in_config(incident, trouble, path)
+        or (trouble.resource, path) in _logs_in_output(data)
+        or _is_named_in_config(data, trouble, path)
     )
 
 
-def _is_named_in_config(incident: Incident, trouble: Trouble, log: str) -> bool:
+def _is_named_in_config(data: ClusterData, trouble: Trouble, log: str) -> bool:
     """Say whether one of the service's configuration files mentions the path `log`."""
     if trouble.node is None:
         return False
-    values = (parameters_of(incident, trouble.resource) or {}).values()
+    values = (parameters_of(data, trouble.resource) or {}).values()
     return any(
         log in line.text
-        for path, file in config_files(incident, trouble.node).items()
+        for path, file in config_files(data, trouble.node).items()
         if any(path in value for value in values)
         or any(matches_program_name(part, trouble.speakers) for part in path.split("/"))
         for line in file.lines
     )
 
 
-@per_incident
-def _logs_in_output(incident: Incident) -> frozenset[tuple[str | None, str]]:
+@per_cluster
+def _logs_in_output(data: ClusterData) -> frozenset[tuple[str | None, str]]:
     """Return the log paths that events mention, each with the event's resource."""
-    texts = {(event.resource, event.text) for event in incident.event_rows if event.resource and "/log/" in event.text}
+    texts = {(event.resource, event.text) for event in data.event_rows if event.resource and "/log/" in event.text}
     return frozenset((resource, path.rstrip(".")) for resource, text in texts for path in _LOG_PATH.findall(text))
 
 
-@per_incident
-def _log_sections(incident: Incident, node: str | None) -> tuple[_Section, ...]:
+@per_cluster
+def _log_sections(data: ClusterData, node: str | None) -> tuple[_Section, ...]:
     """Return the logs of services that the files of a node hold."""
     return tuple(
         section
-        for entry in incident.inputs
+        for entry in data.inputs
         if entry.skipped is None and (node is None or entry.node in (node, None)) and _may_be_service_log(entry.path)
-        for section in _split_sections(incident, entry.path, entry.lines)
+        for section in _split_sections(data, entry.path, entry.lines)
     )
 
 
@@ -167,12 +167,12 @@ def _may_be_service_log(file: str) -> bool:
     return file.endswith(SERVICE_LOGS_FILE) or bool(_KNOWN_LOG_PATH.search(file) or _KNOWN_LOG_NAME.search(name))
 
 
-def _split_sections(incident: Incident, file: str, count: int) -> Iterator[_Section]:
+def _split_sections(data: ClusterData, file: str, count: int) -> Iterator[_Section]:
     """Split a file at its headings; a file without any is one section."""
     first = max(count - _MAX_LINES, 1)
     path, is_test = f"/{file}", False
     lines: list[Evidence] = []
-    for line in incident.quotes.around(Source(file, first), 0, _MAX_LINES):
+    for line in data.quotes.around(Source(file, first), 0, _MAX_LINES):
         if heading := _HEADING.match(line.text):
             yield _Section(path, is_test, tuple(lines))
             path, is_test, lines = heading["path"] or heading["test"], heading["test"] is not None, []
@@ -181,20 +181,18 @@ def _split_sections(incident: Incident, file: str, count: int) -> Iterator[_Sect
     yield _Section(path, is_test, tuple(lines))
 
 
-def _failure_stamps(incident: Incident, trouble: Trouble) -> list[PartialTimestamp]:
+def _failure_stamps(data: ClusterData, trouble: Trouble) -> list[PartialTimestamp]:
     """Return the time of the failure as a service may log it: in the node's time zone, and in UTC."""
-    stamps = list(stamps_of(incident, trouble))
+    stamps = list(stamps_of(data, trouble))
     if trouble.time_us is not None:
         stamps.append(stamp_at(trouble.time_us))
     return stamps
 
 
-def _operation_duration_s(incident: Incident, trouble: Trouble) -> int:
+def _operation_duration_s(data: ClusterData, trouble: Trouble) -> int:
     """Return the duration of the failed operation, or a default if the log does not show its start."""
     end_us = trouble.time_us
-    begin_us = (
-        None if end_us is None or trouble.failure is None else begin_of_run(incident, trouble.failure.first, end_us)
-    )
+    begin_us = None if end_us is None or trouble.failure is None else begin_of_run(data, trouble.failure.first, end_us)
     if begin_us is None or end_us is None:
         return _BEFORE_S
     return (end_us - begin_us) // SECOND + 1

@@ -2,43 +2,43 @@
 
 from collections.abc import Callable, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence, NodeState, Snapshot, Source, has_name
 from ha_report.cluster.nodes.fence_devices import fence_devices
 
 
-def status_line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:
+def status_line_of(data: ClusterData, name: str, *words: str) -> tuple[Evidence, ...]:
     """Return the first line with the word `name` and all `words`, from the latest crm_mon output that has one."""
-    crm_mon_outputs = [snapshot for snapshot in incident.snapshots if snapshot.format != "cib"]
-    return _latest_matching_lines(incident, crm_mon_outputs, name, lambda text: all(word in text for word in words))[:1]
+    crm_mon_outputs = [snapshot for snapshot in data.snapshots if snapshot.format != "cib"]
+    return _latest_matching_lines(data, crm_mon_outputs, name, lambda text: all(word in text for word in words))[:1]
 
 
-def status_lines_with_marks(incident: Incident, name: str, *marks: str) -> tuple[Evidence, ...]:
+def status_lines_with_marks(data: ClusterData, name: str, *marks: str) -> tuple[Evidence, ...]:
     """Return the lines with `name` and any of `marks`, of the last status of any format that has such lines."""
-    return _latest_matching_lines(incident, incident.snapshots, name, lambda text: any(mark in text for mark in marks))
+    return _latest_matching_lines(data, data.snapshots, name, lambda text: any(mark in text for mark in marks))
 
 
 def _latest_matching_lines(
-    incident: Incident, snapshots: Sequence[Snapshot], name: str, matches: Callable[[str], bool]
+    data: ClusterData, snapshots: Sequence[Snapshot], name: str, matches: Callable[[str], bool]
 ) -> tuple[Evidence, ...]:
-    is_node = name in incident.strangers or any(node.name == name for node in incident.nodes)
+    is_node = name in data.strangers or any(node.name == name for node in data.nodes)
     for snapshot in reversed(snapshots):
-        lines = (line for line in incident.quotes.around(Source(snapshot.file, 1), 0, 400) if matches(line.text))
+        lines = (line for line in data.quotes.around(Source(snapshot.file, 1), 0, 400) if matches(line.text))
         if matching := tuple(line for line in lines if not name or has_name(line.text, name, of_node=is_node)):
             return matching
     return ()
 
 
-def pcs_no_device_warning(incident: Incident) -> tuple[Evidence, ...]:
+def pcs_no_device_warning(data: ClusterData) -> tuple[Evidence, ...]:
     """Return the line in which pcs warns that fencing is on without a device; nothing if there is none.
 
     Some versions of pcs do not see devices that are members of a group or clone (pcs/status.py).
     """
-    if fence_devices(incident):
+    if fence_devices(data):
         return ()
-    return status_line_of(incident, "", "o stonith devices and stonith-enabled is not false")
+    return status_line_of(data, "", "o stonith devices and stonith-enabled is not false")
 
 
-def unclean_nodes(incident: Incident) -> list[NodeState]:
+def unclean_nodes(data: ClusterData) -> list[NodeState]:
     """Return the nodes that the last status shows UNCLEAN."""
-    return [node for node in incident.nodes if node.is_unclean]
+    return [node for node in data.nodes if node.is_unclean]

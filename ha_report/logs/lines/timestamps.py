@@ -4,7 +4,7 @@ from datetime import timezone
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import SECOND, instant
 from ha_report.troubles.model import Trouble
@@ -69,13 +69,13 @@ def are_days_apart(line: str, other_line: str) -> bool:
     return morning not in ((month, day + 1), (month % 12 + 1, 1))  # midnight lies between them
 
 
-def stamps_of(incident: Incident, trouble: Trouble) -> list[PartialTimestamp]:
+def stamps_of(data: ClusterData, trouble: Trouble) -> list[PartialTimestamp]:
     """Return the timestamps of the lines that report a trouble; without any, its time in the zone of the logs."""
-    texts = (incident.quotes.evidence(source).text for source in sorted(trouble.sources)[:3])
+    texts = (data.quotes.evidence(source).text for source in sorted(trouble.sources)[:3])
     logged_stamps = [stamp for text in texts if (stamp := stamp_of(text))]
     if logged_stamps or trouble.time_us is None:
         return logged_stamps
-    return [stamp_at(trouble.time_us, incident.zone)]
+    return [stamp_at(trouble.time_us, data.zone)]
 
 
 def stamp_at(time_us: int, zone: timezone = timezone.utc) -> PartialTimestamp:

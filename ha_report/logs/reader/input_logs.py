@@ -8,7 +8,7 @@ from itertools import pairwise, takewhile
 from pathlib import Path
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, Window, per_incident
+from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.model.core import PARTLY_READ, Event, InputFile
 from ha_report.cluster.time_tolerances import AROUND_WINDOW
 from ha_report.files.compression import is_compressed
@@ -51,20 +51,20 @@ class InputLog(NamedTuple):
         return self.span is None or overlaps(self.span, period)
 
 
-def input_logs(incident: Incident, *, unpacks_all: bool) -> list[InputLog]:
+def input_logs(data: ClusterData, *, unpacks_all: bool) -> list[InputLog]:
     """Return the inputs that are logs, also those of programs that ha-report does not know."""
     logs = []
-    for entry in incident.inputs:
-        path = incident.quotes.path_of(entry.path)
+    for entry in data.inputs:
+        path = data.quotes.path_of(entry.path)
         is_readable = entry.skipped is None or entry.skipped.startswith(PARTLY_READ)
         if path is None or not is_readable or not (is_known_log(entry) or _NAME_OF_A_LOG.search(entry.path)):
             continue
-        is_packed = incident.quotes.is_compressed(entry.path)
+        is_packed = data.quotes.is_compressed(entry.path)
         is_partial = is_packed and entry.bytes > MAX_UNPACKED_BYTES and not unpacks_all
-        writers = {event.writer for event in _events_by_file(incident)[entry.path]}
+        writers = {event.writer for event in _events_by_file(data)[entry.path]}
         log = InputLog(
             name=entry.path,
-            open=cache(partial(_open, incident, entry, path, is_partial=is_partial)),
+            open=cache(partial(_open, data, entry, path, is_partial=is_partial)),
             writers=frozenset(filter(None, (entry.node, *writers))),
             span=_span_of(entry) if is_packed else None,
             is_partial=is_partial,
@@ -81,29 +81,29 @@ def is_known_log(entry: InputFile) -> bool:
     return (entry.is_log and entry.first_time_us is not None) or may_hold_traces(entry.path)
 
 
-def line_times_of(incident: Incident, file: TextFile, name: str) -> LineTimes:
+def line_times_of(data: ClusterData, file: TextFile, name: str) -> LineTimes:
     """Return the times of the lines in a text of the input `name`."""
-    events = [(event.line, event.time_us) for event in _events_by_file(incident)[name] if event.time_us is not None]
-    times = LineTimes(file, sorted(events), incident.zone, end_of_logs(incident))
-    times.writer_of_trace = partial(_writer_of_trace, incident, file.node)
+    events = [(event.line, event.time_us) for event in _events_by_file(data)[name] if event.time_us is not None]
+    times = LineTimes(file, sorted(events), data.zone, end_of_logs(data))
+    times.writer_of_trace = partial(_writer_of_trace, data, file.node)
     return times
 
 
-def _writer_of_trace(incident: Incident, holder: str | None, path: str, time_us: int) -> str | None:
+def _writer_of_trace(data: ClusterData, holder: str | None, path: str, time_us: int) -> str | None:
     from ha_report.logs.reader.trace_writers import writer_of  # noqa: PLC0415
 
-    return writer_of(incident, holder, path, time_us)
+    return writer_of(data, holder, path, time_us)
 
 
-def end_of_logs(incident: Incident) -> int:
+def end_of_logs(data: ClusterData) -> int:
     """Return the last time in the files; the present if they have none."""
-    return incident.window_us[1] or microseconds(datetime.now(timezone.utc))
+    return data.window_us[1] or microseconds(datetime.now(timezone.utc))
 
 
-@per_incident
-def _events_by_file(incident: Incident) -> defaultdict[str, list[Event]]:
+@per_cluster
+def _events_by_file(data: ClusterData) -> defaultdict[str, list[Event]]:
     events = defaultdict(list)
-    for event in incident.event_rows:
+    for event in data.event_rows:
         events[event.file].append(event)
     return events
 
@@ -114,9 +114,9 @@ def _span_of(entry: InputFile) -> tuple[int, int] | None:
     return entry.first_time_us - AROUND_WINDOW, entry.last_time_us + AROUND_WINDOW
 
 
-def _open(incident: Incident, entry: InputFile, path: Path, *, is_partial: bool) -> LineTimes:
-    offsets = incident.quotes.offsets_of(entry.path)
-    file = TextFile(entry.path, entry.node, entry.format, line_map=incident.line_maps.get(entry.path))
+def _open(data: ClusterData, entry: InputFile, path: Path, *, is_partial: bool) -> LineTimes:
+    offsets = data.quotes.offsets_of(entry.path)
+    file = TextFile(entry.path, entry.node, entry.format, line_map=data.line_maps.get(entry.path))
     try:
         if is_partial:
             file.pages = [page_in_memory(first, text) for first, text in offsets.kept.chunks()]
@@ -127,7 +127,7 @@ def _open(incident: Incident, entry: InputFile, path: Path, *, is_partial: bool)
             file.pages = unpacked_pages(path) if is_compressed(path) else list(pages_of(path))
     except OSError as error:
         file.remarks.append(f"cannot be read again: {error.strerror}")
-    return line_times_of(incident, file, entry.path)
+    return line_times_of(data, file, entry.path)
 
 
 def _pages_between_checkpoints(path: Path, offsets: LineOffsets) -> Iterator[TextPage]:

@@ -10,7 +10,7 @@ from itertools import count
 from math import inf
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import ALL_TIMES, Incident, Window, per_incident
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.model.core import Evidence, LineFields, Source
 from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, LINES_SLIGHTLY_OUT_OF_ORDER
@@ -153,19 +153,19 @@ class LogReader:
                 yield part, span or (-inf, inf)
 
 
-@per_incident
-def log_reader(incident: Incident) -> LogReader:
+@per_cluster
+def log_reader(data: ClusterData) -> LogReader:
     """Return the reader for reports.  Of a very large compressed log, it has only the lines around the events."""
-    logs = input_logs(incident, unpacks_all=False)
-    return LogReader(logs, incident.fields_of, nodes_of(incident), LINES_SLIGHTLY_OUT_OF_ORDER)
+    logs = input_logs(data, unpacks_all=False)
+    return LogReader(logs, data.fields_of, nodes_of(data), LINES_SLIGHTLY_OUT_OF_ORDER)
 
 
-@per_incident
-def thorough_log_reader(incident: Incident) -> LogReader:
+@per_cluster
+def thorough_log_reader(data: ClusterData) -> LogReader:
     """Return the reader that has every line, whatever that costs."""
-    return LogReader(input_logs(incident, unpacks_all=True), incident.fields_of, nodes_of(incident))
+    return LogReader(input_logs(data, unpacks_all=True), data.fields_of, nodes_of(data))
 
 
-def nodes_of(incident: Incident) -> list[str]:
+def nodes_of(data: ClusterData) -> list[str]:
     """Return the nodes of the cluster, and other hosts whose files were given."""
-    return sorted({*known_nodes(incident), *(entry.node for entry in incident.inputs if entry.node)})
+    return sorted({*known_nodes(data), *(entry.node for entry in data.inputs if entry.node)})

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import islice
 
-from ha_report.cluster.cluster_data import Incident, Window, per_incident
+from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.operations.folded_failures import failures
@@ -101,26 +101,26 @@ def reports_trouble(message: LogMessage) -> bool:
     return is_complaint(message.text[:MAX_QUOTE_LENGTH])
 
 
-@per_incident
-def baseline(incident: Incident) -> UsualMessages:
+@per_cluster
+def baseline(data: ClusterData) -> UsualMessages:
     """Return what the nodes of an incident usually log."""
-    return learn_baseline(incident, log_reader(incident))
+    return learn_baseline(data, log_reader(data))
 
 
-def baseline_beside(incident: Incident, time_us: int | None) -> UsualMessages:
+def baseline_beside(data: ClusterData, time_us: int | None) -> UsualMessages:
     """Return what is usual apart from a moment in question.  If nothing failed then, its lines would vouch for themselves."""
-    if time_us is None or not any(begin_us <= time_us <= end_us for begin_us, end_us in healthy_periods(incident)):
-        return baseline(incident)
-    return learn_baseline(incident, log_reader(incident), TimeRange(time_us, time_us))
+    if time_us is None or not any(begin_us <= time_us <= end_us for begin_us, end_us in healthy_periods(data)):
+        return baseline(data)
+    return learn_baseline(data, log_reader(data), TimeRange(time_us, time_us))
 
 
-def learn_baseline(incident: Incident, reader: LogReader, *suspect: TimeRange) -> UsualMessages:
+def learn_baseline(data: ClusterData, reader: LogReader, *suspect: TimeRange) -> UsualMessages:
     """Return the baseline of the first messages in each of a few windows, which are spread over the healthy periods."""
     is_wanted = varied_lines(_REPEATED + 1)
-    windows = _sample_windows(healthy_periods(incident, *suspect))
+    windows = _sample_windows(healthy_periods(data, *suspect))
     samples = (reader.messages(window, wanted=is_wanted, most_lines=_SAMPLE_LINES) for window in windows)
     messages = (message for sample in samples for message in islice(sample, _SAMPLE_MESSAGES))
-    return UsualMessages(messages, incident.is_harmless)
+    return UsualMessages(messages, data.is_harmless)
 
 
 def varied_lines(repeats: int) -> LineFilter:
@@ -137,19 +137,19 @@ def _sample_windows(periods: Sequence[TimeRange]) -> Iterator[Window]:
             yield Window(first_us, min(first_us + step_us - 1, end_us))
 
 
-@per_incident
-def healthy_periods(incident: Incident, *suspect: TimeRange) -> list[TimeRange]:
+@per_cluster
+def healthy_periods(data: ClusterData, *suspect: TimeRange) -> list[TimeRange]:
     """Return the periods without a failure or a lost node, its first signs, or the recovery from it."""
-    troubled = sorted([*_troubled_periods(incident), *suspect])
+    troubled = sorted([*_troubled_periods(data), *suspect])
     # Long logs can afford a wide margin for the first signs.
-    wide = _periods_between(incident, troubled, BASELINE_LOOK_BACK)
+    wide = _periods_between(data, troubled, BASELINE_LOOK_BACK)
     if sum(end_us - begin_us for begin_us, end_us in wide) >= BASELINE_LOOK_BACK:
         return wide
-    return _periods_between(incident, troubled, TROUBLE_ONSET)
+    return _periods_between(data, troubled, TROUBLE_ONSET)
 
 
-def _periods_between(incident: Incident, troubled: Iterable[TimeRange], margin_us: int) -> list[TimeRange]:
-    begin_us, last_us = incident.window_us
+def _periods_between(data: ClusterData, troubled: Iterable[TimeRange], margin_us: int) -> list[TimeRange]:
+    begin_us, last_us = data.window_us
     if begin_us is None or last_us is None:
         return []
     periods = []
@@ -160,18 +160,18 @@ def _periods_between(incident: Incident, troubled: Iterable[TimeRange], margin_u
     return [period for period in periods if period.begin_us < period.end_us]
 
 
-def _troubled_periods(incident: Incident) -> Iterator[TimeRange]:
-    for departure in departures(incident):
+def _troubled_periods(data: ClusterData) -> Iterator[TimeRange]:
+    for departure in departures(data):
         if departure.kind != "shutdown":
             yield TimeRange(departure.time_us, departure.back_us or END_OF_TIME)
-    for failure in failures(incident):
-        starts = _starts_of(incident, failure.resource)
+    for failure in failures(data):
+        starts = _starts_of(data, failure.resource)
         for run in failure.operations:
             if run.time is not None:
                 failed_us = microseconds(run.time)
                 yield TimeRange(failed_us, starts[bisect_right(starts, failed_us)])
 
 
-@per_incident
-def _starts_of(incident: Incident, resource: str) -> list[int]:
-    return [*sorted(run.begin_us for run in run_intervals_of(incident, resource)), END_OF_TIME]
+@per_cluster
+def _starts_of(data: ClusterData, resource: str) -> list[int]:
+    return [*sorted(run.begin_us for run in run_intervals_of(data, resource)), END_OF_TIME]

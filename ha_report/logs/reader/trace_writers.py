@@ -2,7 +2,7 @@
 
 from bisect import bisect_right
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import (
     agent_type,
     configured_resources,
@@ -18,24 +18,24 @@ from ha_report.history.periods import history_of
 _SHARED_TYPES = ("nfs", "nfs4", "cifs", "gfs2", "ocfs2", "gpfs", "ceph", "fuse.glusterfs")
 
 
-def writer_of(incident: Incident, holder: str | None, path: str, time_us: int) -> str | None:
+def writer_of(data: ClusterData, holder: str | None, path: str, time_us: int) -> str | None:
     """Return the node that wrote at some time to a trace which the node `holder` has."""
-    turns = _turns(incident, holder, path)
+    turns = _turns(data, holder, path)
     index = bisect_right(turns, time_us, key=lambda turn: turn[0])
     return turns[min(index, len(turns) - 1)][1] if turns else holder
 
 
-@per_incident
-def _turns(incident: Incident, holder: str | None, path: str) -> list[tuple[int, str]]:
+@per_cluster
+def _turns(data: ClusterData, holder: str | None, path: str) -> list[tuple[int, str]]:
     """Return until when each node had the trace, in order.  What follows a stop belongs to the next start."""
-    for node in known_nodes(incident):
+    for node in known_nodes(data):
         if f"/{node}/trace/" in path or f"/tnslsnr/{node}/" in path:
             return [(0, node)]
-    if not _is_shared(incident, holder, path):
+    if not _is_shared(data, holder, path):
         return []
     turns = []
-    for resource in _owners(incident, path):
-        for node, periods in history_of(incident).periods.get(resource, {}).items():
+    for resource in _owners(data, path):
+        for node, periods in history_of(data).periods.get(resource, {}).items():
             for period in periods:
                 was_in_use = period.state in RUNNING_STATES or period.operation in ("start", "stop") or period.role
                 if node == ANY_NODE or not was_in_use or period.begin_us is None:
@@ -47,21 +47,21 @@ def _turns(incident: Incident, holder: str | None, path: str) -> list[tuple[int,
     return sorted(turns)
 
 
-def _owners(incident: Incident, path: str) -> list[str]:
+def _owners(data: ClusterData, path: str) -> list[str]:
     return [
         resource.id
-        for resource in configured_resources(incident)
+        for resource in configured_resources(data)
         if is_trace_of(agent_type(resource.agent), resource.parameters, path)
-        and resource.id not in multi_node_resources(incident)
+        and resource.id not in multi_node_resources(data)
     ]
 
 
-def _is_shared(incident: Incident, holder: str | None, path: str) -> bool:
+def _is_shared(data: ClusterData, holder: str | None, path: str) -> bool:
     folders = [
         resource.parameters.get("directory", "")
-        for resource in configured_resources(incident)
+        for resource in configured_resources(data)
         if agent_type(resource.agent) == "Filesystem"
     ]
     if holder:
-        folders += [mount.directory for mount in system_of(incident, holder).mounts if mount.type in _SHARED_TYPES]
+        folders += [mount.directory for mount in system_of(data, holder).mounts if mount.type in _SHARED_TYPES]
     return any(f"{folder.rstrip('/')}/" in f"/{path}" for folder in folders if folder.strip("/"))

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.config.constraint_graph import (
     MINUS_INFINITY,
@@ -34,75 +34,73 @@ _EXPRESSION = lazy_compile(
 _AND_OPERATOR = lazy_compile(r"\band\b|boolean-op=and")
 
 
-def hidden_banned_resources(incident: Incident) -> list[str]:
+def hidden_banned_resources(data: ClusterData) -> list[str]:
     """Return the resources that are banned from all nodes and missing from a status that hides inactive resources."""
-    if hidden_resources(incident) is None:
+    if hidden_resources(data) is None:
         return []
-    shown = {base_name(name) for state in incident.resources for name in (state.id, state.parent) if name}
-    names = dict.fromkeys(
-        name for row in constraints(incident, "location") for name in row.resources if name not in shown
-    )
-    return [name for name in names if all(any(bans_on(incident, name, node.name)) for node in incident.nodes)]
+    shown = {base_name(name) for state in data.resources for name in (state.id, state.parent) if name}
+    names = dict.fromkeys(name for row in constraints(data, "location") for name in row.resources if name not in shown)
+    return [name for name in names if all(any(bans_on(data, name, node.name)) for node in data.nodes)]
 
 
-def reasons_without_cib(incident: Incident, name: str) -> list[Reason]:
+def reasons_without_cib(data: ClusterData, name: str) -> list[Reason]:
     """Return for each node why a resource may not run there; nothing unless each node that is up has a reason."""
-    up = [node.name for node in incident.nodes if (node.state or "online") == "online"] or known_nodes(incident)
-    reasons = [reason for node in up if (reason := next(_reasons_on_node(incident, name, node), None))]
-    away = [node for node in incident.nodes if node.name not in up]
+    up = [node.name for node in data.nodes if (node.state or "online") == "online"] or known_nodes(data)
+    reasons = [reason for node in up if (reason := next(_reasons_on_node(data, name, node), None))]
+    away = [node for node in data.nodes if node.name not in up]
     states = [Reason("node-away", node_state_sentence(node), node=node.name) for node in away]
     return [*reasons, *states] if reasons and len(reasons) == len(up) else []
 
 
-def _reasons_on_node(incident: Incident, name: str, node: str) -> Iterator[Reason]:
-    yield from _fail_count_reasons(incident, name, node)
-    yield from bans_on(incident, name, node)
-    properties = properties_of(incident)
+def _reasons_on_node(data: ClusterData, name: str, node: str) -> Iterator[Reason]:
+    yield from _fail_count_reasons(data, name, node)
+    yield from bans_on(data, name, node)
+    properties = properties_of(data)
     if not properties or properties.get("node-health-strategy", "none") != "none":
-        for attribute, line in _red_health_attributes(incident, node):
+        for attribute, line in _red_health_attributes(data, node):
             yield _with_source(health_reason(name, node, attribute, "red", None), line)
-    if properties.get("symmetric-cluster", "true").lower() not in TRUE and not constraints(incident, "location"):
+    if properties.get("symmetric-cluster", "true").lower() not in TRUE and not constraints(data, "location"):
         text = Phrase(
             "In such a cluster, a resource runs only on nodes that a location constraint gives a score of 0 or more"
         )
-        yield _with_source(Reason("opt-in", text), property_source(incident, "symmetric-cluster"))
+        yield _with_source(Reason("opt-in", text), property_source(data, "symmetric-cluster"))
 
 
 def _with_source(reason: Reason, source: Source | Evidence | None) -> Reason:
     return reason._replace(file=source.file, line=source.line) if source else reason
 
 
-def bans_on(incident: Incident, name: str, node: str) -> Iterator[Reason]:
+def bans_on(data: ClusterData, name: str, node: str) -> Iterator[Reason]:
     """Yield the location constraints that ban a resource, or its group or clone, from a node."""
-    names = name_and_parent_names(incident, name)
-    for ban in constraints_on(incident, name, "location"):
-        if ban.score in MINUS_INFINITY and not is_for_promoted_role(ban) and _applies_to_node(incident, ban, node):
+    names = name_and_parent_names(data, name)
+    for ban in constraints_on(data, name, "location"):
+        if ban.score in MINUS_INFINITY and not is_for_promoted_role(ban) and _applies_to_node(data, ban, node):
             ancestor = next(resource for resource in ban.resources if resource in names)
-            conditions = condition_reasons(_rule_of(ban), _rule_input(incident, node), node)
-            because = tuple(_with_attribute_source(incident, condition) for condition in conditions if ban.node is None)
+            conditions = condition_reasons(_rule_of(ban), _rule_input(data, node), node)
+            because = tuple(_with_attribute_source(data, condition) for condition in conditions if ban.node is None)
             yield _with_source(ban_reason(ban.id, ancestor, node, None), ban.source)._replace(because=because)
 
 
-def _with_attribute_source(incident: Incident, condition: Reason) -> Reason:
-    lines = status_line_of(incident, condition.name or "", f": {condition.value}")
+def _with_attribute_source(data: ClusterData, condition: Reason) -> Reason:
+    lines = status_line_of(data, condition.name or "", f": {condition.value}")
     return _with_source(condition._replace(line=None), next(iter(lines), None))
 
 
-def _rule_input(incident: Incident, node: str) -> RuleInput:
+def _rule_input(data: ClusterData, node: str) -> RuleInput:
     """Return what a rule sees on a node; no status lists the built-in attributes."""
-    kind = "remote" if node in remote_nodes(incident) else "cluster"
-    if any(entry.name == node and "guest" in entry.roles for entry in incident.nodes):
+    kind = "remote" if node in remote_nodes(data) else "cluster"
+    if any(entry.name == node and "guest" in entry.roles for entry in data.nodes):
         kind = "container"
-    built_in = {"#uname": node, "#kind": kind, "#is_dc": str(node == incident.cluster.dc).lower()}
-    return RuleInput(instant(incident.window_us[1] or 0), built_in | incident.attributes.get(node, {}))
+    built_in = {"#uname": node, "#kind": kind, "#is_dc": str(node == data.cluster.dc).lower()}
+    return RuleInput(instant(data.window_us[1] or 0), built_in | data.attributes.get(node, {}))
 
 
-def _applies_to_node(incident: Incident, constraint: Constraint, node: str) -> bool:
+def _applies_to_node(data: ClusterData, constraint: Constraint, node: str) -> bool:
     """Return whether a constraint names a node, or its rule is met there; a status need not list the attributes."""
-    if constraint.node is not None or not incident.attributes:
+    if constraint.node is not None or not data.attributes:
         return constraint.node == node
     rule = _rule_of(constraint)
-    return bool(rule.children) and is_met(rule, _rule_input(incident, node))
+    return bool(rule.children) and is_met(rule, _rule_input(data, node))
 
 
 def _rule_of(constraint: Constraint) -> Element:
@@ -116,20 +114,20 @@ def _rule_of(constraint: Constraint) -> Element:
     return ImplicitElement("rule", {"boolean-op": operator}, constraint.source.line, expressions)
 
 
-@per_incident
-def _fail_counts_of(incident: Incident) -> dict[tuple[str, str], list[FailCount]]:
+@per_cluster
+def _fail_counts_of(data: ClusterData) -> dict[tuple[str, str], list[FailCount]]:
     """Return the fail counts of the last snapshot by resource and node."""
     counts: dict[tuple[str, str], list[FailCount]] = {}
-    for count in incident.fail_counts:
+    for count in data.fail_counts:
         counts.setdefault((base_name(count.resource), count.node), []).append(count)
     return counts
 
 
-def _fail_count_reasons(incident: Incident, name: str, node: str) -> Iterator[Reason]:
+def _fail_count_reasons(data: ClusterData, name: str, node: str) -> Iterator[Reason]:
     for count in (
         entry
-        for ancestor in name_and_parent_names(incident, name)
-        for entry in _fail_counts_of(incident).get((ancestor, node), ())
+        for ancestor in name_and_parent_names(data, name)
+        for entry in _fail_counts_of(data).get((ancestor, node), ())
     ):
         reaches_threshold = score_of(count.value) >= (score_of(count.threshold) or INFINITY)
         if reaches_threshold:
@@ -137,22 +135,22 @@ def _fail_count_reasons(incident: Incident, name: str, node: str) -> Iterator[Re
             text = Phrase(
                 "{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words
             )
-            line = next(iter(status_line_of(incident, name, "fail-count")), None)
+            line = next(iter(status_line_of(data, name, "fail-count")), None)
             yield _with_source(Reason("fail-count", text, resource=name, node=node), line)
 
 
-@per_incident
-def _red_health_attributes(incident: Incident, node: str) -> list[tuple[str, Source | Evidence | None]]:
+@per_cluster
+def _red_health_attributes(data: ClusterData, node: str) -> list[tuple[str, Source | Evidence | None]]:
     """Return the health attributes of a node that are red, with their proof: by the logs, then by a status."""
-    node_events = (event for event in events_of(incident, "attribute-changed") if event.node == node)
+    node_events = (event for event in events_of(data, "attribute-changed") if event.node == node)
     changes = distinct_events(event for event in node_events if event.reason_text.startswith("#health"))
     logged = {event.reason_text: (event.value, Source(event.file, event.line)) for event in changes}
     red_attributes: list[tuple[str, Source | Evidence | None]] = [
         (name, source) for name, (value, source) in logged.items() if value == "red"
     ]
-    for name, value in incident.attributes.get(node, {}).items():
+    for name, value in data.attributes.get(node, {}).items():
         if name.startswith("#health") and value in ("red", *MINUS_INFINITY):
-            red_attributes.append((name, next(iter(status_line_of(incident, name, value)), None)))
+            red_attributes.append((name, next(iter(status_line_of(data, name, value)), None)))
     return red_attributes
 
 

@@ -83,7 +83,7 @@ def path(name, modified, changed=None, kind="file"):
     return PathStatus(name, True, LINE, kind, "root", "root", 0o600, 9, at(modified), at(changed or modified))
 
 
-def with_system(incident, node="red", **rows):
-    incident.facts.append(FileFacts("messages", node, None, SystemFacts(**rows)))
-    incident.cache.clear()
-    return incident
+def with_system(data, node="red", **rows):
+    data.facts.append(FileFacts("messages", node, None, SystemFacts(**rows)))
+    data.cache.clear()
+    return data

@@ -24,7 +24,7 @@ from tests.cluster.changes.logged_changes import (
     sudo,
     with_system,
 )
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 from tests.support.excerpts import line, seconds, start, stop
 
 BAN = '<rsc_location id="ban" rsc="web" node="red" score="-INFINITY"/>'
@@ -32,8 +32,8 @@ PROPERTIES = "/cib/configuration/crm_config/cluster_property_set[@id='cib-bootst
 RUNS = start(0)
 
 
-def told(incident):
-    return [change.what for change in changes_of(incident)]
+def told(data):
+    return [change.what for change in changes_of(data)]
 
 
 def test_a_diff_that_all_nodes_log_is_one_change_with_its_old_value_and_its_author(read):
@@ -130,8 +130,8 @@ def test_a_compressed_log_has_the_same_changes(tmp_path):
     filler = line(5, "red", "cron", "idle") * 400
     log = RUNS + filler + diff(10, 6, f"-- {PORT}") + filler + setting(20, 7, 82)
     (tmp_path / "messages.gz").write_bytes(gzip.compress(log.encode()))
-    with incident_of(tmp_path) as incident:
-        assert told(incident) == ["Someone removed port from web", "Someone set port=82 for web"]
+    with data_of(tmp_path) as data:
+        assert told(data) == ["Someone removed port from web", "Someone set port=82 for web"]
 
 
 def old_side(sign, epoch, pair):
@@ -184,12 +184,10 @@ def test_a_secret_that_only_one_file_has_masked_has_not_changed(read):
 @pytest.mark.long
 def test_a_cib_is_read_again_only_for_a_new_epoch_and_only_so_many(read, epochs, most_read):
     versions = [number * epochs // 450 for number in range(0, 450, 1 if epochs > 2 else 45)]
-    incident = read(
-        RUNS, files=inputs(*(saved(second, epoch + 1, port=epoch) for second, epoch in enumerate(versions)))
-    )
+    data = read(RUNS, files=inputs(*(saved(second, epoch + 1, port=epoch) for second, epoch in enumerate(versions))))
     opened = []
-    incident.cibs = {name: lambda reader=reader: opened.append(1) or reader() for name, reader in incident.cibs.items()}
-    assert [change.after for change in changes_of(incident)][-1:] == [str(epochs - 1)] * (epochs > 1)
+    data.cibs = {name: lambda reader=reader: opened.append(1) or reader() for name, reader in data.cibs.items()}
+    assert [change.after for change in changes_of(data)][-1:] == [str(epochs - 1)] * (epochs > 1)
     assert len(opened) <= most_read
 
 
@@ -246,14 +244,14 @@ def test_a_date_of_a_rule_that_passes_is_a_change(read, expression, expected):
     ],
 )
 def test_a_command_and_the_diff_that_it_made_are_one_change(read, command, node, users):
-    incident = read(RUNS, start(1, "db", "blue"), sudo(5, command, node), setting(10, 6, 81))
-    assert [change.user for change in changes_of(incident)] == users
+    data = read(RUNS, start(1, "db", "blue"), sudo(5, command, node), setting(10, 6, 81))
+    assert [change.user for change in changes_of(data)] == users
 
 
 def test_a_package_has_the_command_that_removed_it(read):
-    incident = read(RUNS, sudo(5, "apt-get remove nginx"))
-    with_system(incident, package_changes=(package(9, "nginx"), package(300, "tzdata", "upgraded")))
-    assert [change.sentence for change in changes_of(incident)] == [
+    data = read(RUNS, sudo(5, "apt-get remove nginx"))
+    with_system(data, package_changes=(package(9, "nginx"), package(300, "tzdata", "upgraded")))
+    assert [change.sentence for change in changes_of(data)] == [
         "alice removed the package nginx on red",
         "The package tzdata was upgraded from 1.0 to 1.1 on red",
     ]
@@ -273,17 +271,17 @@ def test_only_files_that_people_changed_since_the_cluster_is_known_are_listed(re
 
 
 def test_a_boot_names_a_new_kernel(read):
-    incident = read(RUNS, boot(10, "6.1.0-1"), boot(11, "6.1.0-1"), sudo(400, "reboot"), boot(500, "6.1.0-2"))
-    assert [change.sentence for change in changes_of(incident)] == [
+    data = read(RUNS, boot(10, "6.1.0-1"), boot(11, "6.1.0-1"), sudo(400, "reboot"), boot(500, "6.1.0-2"))
+    assert [change.sentence for change in changes_of(data)] == [
         "red booted",
         "alice rebooted red into the kernel 6.1.0-2 (before: 6.1.0-1)",
     ]
 
 
 def test_the_story_has_a_change_before_its_effect_and_an_upgrade_in_one_step(read):
-    incident = read(RUNS, setting(10.5, 6, 81), stop(10), start(100))
-    with_system(incident, package_changes=tuple(package(20 + number, f"p{number}", "upgraded") for number in range(9)))
-    story = with_change_steps(incident, fact_steps(incident))
+    data = read(RUNS, setting(10.5, 6, 81), stop(10), start(100))
+    with_system(data, package_changes=tuple(package(20 + number, f"p{number}", "upgraded") for number in range(9)))
+    story = with_change_steps(data, fact_steps(data))
     assert [step.kind for step in story][:4] == ["started", "changed", "down", "changed"]
     assert story[3].sentence == "Someone changed the packages p0, p1, p2, p3, p4 and 4 more on red"
 
@@ -299,8 +297,8 @@ def test_the_story_has_a_change_before_its_effect_and_an_upgrade_in_one_step(rea
 def test_a_report_says_when_it_leaves_older_changes_out(read, monkeypatch, limit, most, said):
     monkeypatch.setattr(limits, limit, most)
     log = [setting(10 * epoch, epoch, 80 + epoch) for epoch in (6, 7, 8)]
-    incident = read(RUNS, *log, files=inputs(*(saved(10 * epoch, epoch, port=80 + epoch) for epoch in (6, 7, 8))))
-    notes = [note for note in build_report(incident, [], version="0").notes if note.startswith("Of ")]
+    data = read(RUNS, *log, files=inputs(*(saved(10 * epoch, epoch, port=80 + epoch) for epoch in (6, 7, 8))))
+    notes = [note for note in build_report(data, [], version="0").notes if note.startswith("Of ")]
     assert [note[: len(said)] for note in notes] == ([said] if said else [])
 
 

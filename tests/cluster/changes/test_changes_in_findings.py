@@ -29,14 +29,14 @@ FAILS = (agent(599, "ERROR: libfoo.so.3: cannot open /opt/shop/key", program="ng
 CIB = inputs(saved(1, 5, port=80))
 
 
-def changed(incident):
-    return [part.sentence for part in findings_of(incident)[0].parts if part.aspect is Aspect.CHANGED]
+def changed(data):
+    return [part.sentence for part in findings_of(data)[0].parts if part.aspect is Aspect.CHANGED]
 
 
 def test_a_parameter_that_changed_since_the_last_start_is_named_with_its_line(read):
-    incident = read(setting(1.5, 6, 79), RAN[0], setting(580, 7, 81), RAN[1], *FAILS, setting(700, 8, 82), files=CIB)
-    assert changed(incident) == ["Someone set port=81 for web (it was port=79) at 10:09:40."]
-    assert any("@value=81" in line.text for line in findings_of(incident)[0].evidence)
+    data = read(setting(1.5, 6, 79), RAN[0], setting(580, 7, 81), RAN[1], *FAILS, setting(700, 8, 82), files=CIB)
+    assert changed(data) == ["Someone set port=81 for web (it was port=79) at 10:09:40."]
+    assert any("@value=81" in line.text for line in findings_of(data)[0].evidence)
 
 
 @pytest.mark.parametrize(
@@ -64,8 +64,8 @@ def test_what_does_not_touch_the_failure_is_not_named(read, log):
     ],
 )
 def test_packages_and_files_of_the_service_or_of_the_message_are_named(read, rows, named):
-    incident = with_system(read(*RAN, *FAILS, files=CIB), **rows)
-    assert any(named in clues(incident, findings_of(incident)[0], part) for part in ("done", "differs"))
+    data = with_system(read(*RAN, *FAILS, files=CIB), **rows)
+    assert any(named in clues(data, findings_of(data)[0], part) for part in ("done", "differs"))
 
 
 def test_a_change_between_two_inputs_of_the_scheduler_is_told_with_both_times(read):
@@ -74,10 +74,10 @@ def test_a_change_between_two_inputs_of_the_scheduler_is_told_with_both_times(re
 
 
 def test_a_service_that_was_stopped_by_hand_has_the_command(read):
-    incident = read(
+    data = read(
         RAN[0], sudo(595, "systemctl stop nginx"), result(600, "monitor", 7), result(601, "monitor", 1), files=CIB
     )
-    assert changed(incident) == ["alice ran sudo systemctl stop nginx on red at 10:09:55."]
+    assert changed(data) == ["alice ran sudo systemctl stop nginx on red at 10:09:55."]
 
 
 def test_a_lost_node_has_the_last_commands_that_concern_the_cluster(read):

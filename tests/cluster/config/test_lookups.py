@@ -53,9 +53,9 @@ def test_only_files_that_were_collected_together_complete_each_other(read, secon
 
 def test_an_agent_is_that_of_the_report_else_of_the_status_else_a_known_one_that_logs(read):
     errors = agent(0, "ERROR: no route", "ip", program="IPaddr2"), agent(0, "ERROR: no key", "app", program="sshd")
-    incident = read(*errors, files={"status.txt": status(row("web", "Stopped"))})
-    assert agent_of(incident, "web", "lsb:httpd") == "lsb:httpd"
-    assert [agent_of(incident, name) for name in ("web", "ip", "app")] == ["ocf:heartbeat:apache", "IPaddr2", None]
+    data = read(*errors, files={"status.txt": status(row("web", "Stopped"))})
+    assert agent_of(data, "web", "lsb:httpd") == "lsb:httpd"
+    assert [agent_of(data, name) for name in ("web", "ip", "app")] == ["ocf:heartbeat:apache", "IPaddr2", None]
 
 
 @pytest.mark.parametrize(
@@ -89,8 +89,8 @@ def test_the_device_for_a_node_is_the_one_that_names_it(read, parameter):
     devices = [
         f"primitive st_{node} stonith:external/ipmi params {parameter.format(node)}\n" for node in ("red", "blue")
     ]
-    incident = read(files={"crm.txt": "".join(devices)})
-    assert [device_for(incident, node) for node in ("red", "blue", "green")] == ["st_red", "st_blue", None]
+    data = read(files={"crm.txt": "".join(devices)})
+    assert [device_for(data, node) for node in ("red", "blue", "green")] == ["st_red", "st_blue", None]
 
 
 def test_all_members_of_a_cloned_group_may_run_on_many_nodes_also_those_that_an_excerpt_leaves_out(read):

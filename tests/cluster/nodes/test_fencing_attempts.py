@@ -37,9 +37,9 @@ def test_the_name_of_the_node_that_fences_does_not_change_the_result(read, node)
 
 def test_an_attempt_that_a_status_lists_without_a_time_is_left_out(read):
     listed = "\nFailed Fencing Actions:\n* reboot of blue failed: delegate=, client=pacemaker-controld.95, origin=red\n"
-    incident = read(files={"status.txt": status() + listed})
-    assert [event.node for event in incident.snapshots[0].fencings] == ["blue"]
-    assert fencings(incident) == ()
+    data = read(files={"status.txt": status() + listed})
+    assert [event.node for event in data.snapshots[0].fencings] == ["blue"]
+    assert fencings(data) == ()
 
 
 def test_the_words_of_the_agent_come_before_the_mere_failure_of_its_plugin(read):

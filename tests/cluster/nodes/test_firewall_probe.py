@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.cluster.nodes.firewall import Packet, blocked_only_on, packets_for_address, probe_firewall
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 
 PACKET = Packet("in", "udp", 5405, sender="192.0.2.2", receiver="192.0.2.1")
 DROP = "udp dport 5405 drop"
@@ -34,9 +34,9 @@ def cluster(folder, **firewalls):
     (folder / "oak/crm_mon.txt").write_text(
         "Current DC: oak - partition with quorum\nOnline: [ oak ]\nOFFLINE: [ elm ]\n"
     )
-    with read_incident([str(folder)], None, lambda _line: None) as (incident, _):
-        findings_of(incident)
-        return incident
+    with read_cluster_data([str(folder)], None, lambda _line: None) as (data, _):
+        findings_of(data)
+        return data
 
 
 ANSWERS = {
@@ -72,9 +72,9 @@ ANSWERS = {
 @pytest.mark.parametrize("name", ANSWERS)
 def test_a_firewall_is_blamed_only_if_it_stops_the_packet(tmp_path, name):
     rules, state = ANSWERS[name]
-    incident = cluster(tmp_path, oak=rules)
-    assert probe_firewall(incident, "oak", PACKET).state.value == state
-    assert any(finding.rule == "cluster-network-setup" for finding in findings_of(incident)) == (state == "broken")
+    data = cluster(tmp_path, oak=rules)
+    assert probe_firewall(data, "oak", PACKET).state.value == state
+    assert any(finding.rule == "cluster-network-setup" for finding in findings_of(data)) == (state == "broken")
 
 
 @pytest.mark.parametrize(
@@ -87,6 +87,6 @@ def test_a_firewall_is_blamed_only_if_it_stops_the_packet(tmp_path, name):
     ],
 )
 def test_a_spare_is_compared_by_what_its_rules_do(tmp_path, active, spare, is_blocked):
-    incident = cluster(tmp_path, oak=active, elm=spare)
-    (packet,) = packets_for_address(incident, "192.0.2.50")
-    assert bool(blocked_only_on(incident, "elm", "oak", packet)) == is_blocked
+    data = cluster(tmp_path, oak=active, elm=spare)
+    (packet,) = packets_for_address(data, "192.0.2.50")
+    assert bool(blocked_only_on(data, "elm", "oak", packet)) == is_blocked

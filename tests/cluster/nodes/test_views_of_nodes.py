@@ -20,8 +20,8 @@ def members(node, number):
 
 
 def test_a_status_in_the_folder_of_a_node_is_its_view_whoever_is_the_dc(read):
-    incident = read(files={"blue/crm_mon.txt": status(), "blue/messages": start(0, node="blue")})
-    assert [view.node for view in last_views(incident)] == ["blue"]
+    data = read(files={"blue/crm_mon.txt": status(), "blue/messages": start(0, node="blue")})
+    assert [view.node for view in last_views(data)] == ["blue"]
 
 
 @pytest.mark.parametrize(
@@ -38,8 +38,8 @@ def test_any_other_status_is_the_view_of_the_dc_or_of_the_only_node_that_is_onli
 
 @pytest.mark.parametrize(("state", "is_up"), [("standby", True), ("maintenance", True), ("pending", False)])
 def test_a_node_in_standby_or_maintenance_sees_itself_up(read, state, is_up):
-    incident = read(files={"status.txt": status(nodes=f"Node red: {state}\nOnline: [ blue ]")})
-    assert last_views(incident)[0].shows_itself_as_member is is_up
+    data = read(files={"status.txt": status(nodes=f"Node red: {state}\nOnline: [ blue ]")})
+    assert last_views(data)[0].shows_itself_as_member is is_up
 
 
 @pytest.mark.parametrize(("of_blue", "is_split"), [(BLUE_ALONE, True), (status(dc="blue"), False)], ids=["both", "one"])
@@ -58,13 +58,13 @@ def test_memberships_are_separate_if_each_node_is_alone_or_they_share_no_member(
 
 @pytest.mark.parametrize(("shown", "separate"), [(RED_ALONE, True), (status(), False)], ids=["one", "both"])
 def test_a_status_with_both_nodes_online_outweighs_separate_memberships(read, shown, separate):
-    incident = read(files={"a.txt": members("red", 1), "b.txt": members("blue", 2), "status.txt": shown})
-    assert (separate_memberships(incident) is not None) is separate
+    data = read(files={"a.txt": members("red", 1), "b.txt": members("blue", 2), "status.txt": shown})
+    assert (separate_memberships(data) is not None) is separate
 
 
 def test_the_host_in_a_prompt_is_the_node_with_that_name_and_a_domain(read):
-    incident = read(files={"status.txt": status(nodes="Online: [ blue.example.com red.example.com ]", dc=None)})
-    assert [may_be_same_node(incident, host, "green.example.com") for host in ("green", "red")] == [True, False]
+    data = read(files={"status.txt": status(nodes="Online: [ blue.example.com red.example.com ]", dc=None)})
+    assert [may_be_same_node(data, host, "green.example.com") for host in ("green", "red")] == [True, False]
 
 
 def network(*routes, addresses=()):

@@ -10,5 +10,5 @@ REQUEST = "Requesting local execution of start operation for web on red"
 
 @pytest.mark.parametrize(("in_between", "begin"), [("", 10), (start(12), None)])
 def test_a_request_counts_only_until_it_has_a_result(read, in_between, begin):
-    incident = read(controller(10, "red", REQUEST), in_between, result(100, "start", 1))
-    assert seconds(begin_of_run(incident, incident.failed_operations[0], at(100))) == begin
+    data = read(controller(10, "red", REQUEST), in_between, result(100, "start", 1))
+    assert seconds(begin_of_run(data, data.failed_operations[0], at(100))) == begin

@@ -15,7 +15,7 @@ from ha_report.cluster.operations.folded_failures import (
 )
 from ha_report.cluster.operations.model import Failure
 from ha_report.logs.lines.message_clarity import clarity, clearest_message, without_traceback
-from tests.reports.incidents import FAILED_START, incident
+from tests.reports.incidents import FAILED_START, data
 from tests.support.excerpts import agent, at, controller, line, output, result, row, start, status
 
 FAILED = result(100, "start", 1)
@@ -26,9 +26,9 @@ def failure(agent=None, **changes):
     return Failure((FAILED_START._replace(**changes),), agent)
 
 
-def messages(incident):
-    [failed] = failures(incident)
-    return [agent_message(event) for event in lines_of_agent(incident, failed)]
+def messages(data):
+    [failed] = failures(data)
+    return [agent_message(event) for event in lines_of_agent(data, failed)]
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,7 @@ def test_failures_are_in_order_of_time_and_a_long_pause_begins_a_new_one(read):
 
 def test_an_action_that_was_pending_when_the_executor_ended_is_no_failure():
     dropped = FAILED_START._replace(exit_reason="Action was pending when executor connection was dropped")
-    assert failures(incident(failed_operations=[dropped])) == ()
+    assert failures(data(failed_operations=[dropped])) == ()
 
 
 def test_the_detail_log_of_the_node_itself_is_the_first_source():
@@ -183,8 +183,8 @@ def test_clarity_grows_with_what_a_message_says_of_the_cause(text, points):
     assert clarity(text) == points
 
 
-def reported(incident):
-    return [(failed.resource, failed.node, failed.first.operation, failed.count) for failed in failures(incident)]
+def reported(data):
+    return [(failed.resource, failed.node, failed.first.operation, failed.count) for failed in failures(data)]
 
 
 def exited(second, operation="start", rc=1):

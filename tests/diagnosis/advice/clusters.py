@@ -115,7 +115,7 @@ CALLS = {
 }
 
 
-def incident_with(pacemaker, shell, resources=RESOURCES, **properties):
+def data_with(pacemaker, shell, resources=RESOURCES, **properties):
     """Return an incident that tells no more than a configuration and the versions of the tools."""
     versions = {name: Version("0.11.5" if name == "pcs" else "4.4.1", HERE) for name in ([shell] if shell else [])}
     named = {name.replace("_", "-"): value for name, value in properties.items()}
@@ -123,6 +123,6 @@ def incident_with(pacemaker, shell, resources=RESOURCES, **properties):
         FileFacts("cib.xml", None, None, Configuration("cib", resources, properties=named)),
         FileFacts("versions.txt", "node01", None, VersionFacts(versions)),
     ]
-    incident = build([], Readings(facts=facts))
-    incident.cluster.versions["pacemaker"] = pacemaker
-    return incident
+    data = build([], Readings(facts=facts))
+    data.cluster.versions["pacemaker"] = pacemaker
+    return data

@@ -95,9 +95,9 @@ def is_done_while_stopped(lines, number):
     return verified and any(RUNS_AGAIN.search(line) for line in lines[number:])
 
 
-def harms_of_report(incident, findings):
+def harms_of_report(data, findings):
     """Return what does harm in the findings on an incident, and the commands that do not come from `advice`."""
-    return harms_on_nodes(incident.nodes, findings)
+    return harms_on_nodes(data.nodes, findings)
 
 
 def harms_on_nodes(nodes, findings):

@@ -10,8 +10,8 @@ from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.engine import findings_of
 from reports.content.build_report import build_report
-from tests.diagnosis.advice.clusters import OPERATIONS, RESOURCES, incident_with
-from tests.support.cluster_data import DATA, copied, diagnosed, incident_of
+from tests.diagnosis.advice.clusters import OPERATIONS, RESOURCES, data_with
+from tests.support.cluster_data import DATA, copied, data_of, diagnosed
 
 
 def test_a_command_keeps_what_it_knows_between_processes():
@@ -25,7 +25,7 @@ def test_a_value_that_looks_like_a_name_in_braces_stays_as_it_is():
 
 
 def test_pcs_repeats_the_options_of_an_operation_which_it_would_reset():
-    lines = [*advice.set_timeout(incident_with("2.1.5", "pcs"), "r_app", "monitor", 10, 60)]
+    lines = [*advice.set_timeout(data_with("2.1.5", "pcs"), "r_app", "monitor", 10, 60)]
     assert lines[-1] == "$ pcs resource update r_app op monitor interval=10s timeout=60s on-fail=block"
 
 
@@ -44,8 +44,8 @@ def test_of_several_monitors_pcs_changes_the_one_that_failed_or_none(roles, inte
         replace(OPERATIONS[0], interval_ms=interval, timeout_ms=10_000, on_fail=None, role=role)
         for interval, role in zip((15_000, 16_000), roles, strict=True)
     ]
-    incident = incident_with("2.1.5", "pcs", (replace(RESOURCES[0], operations=tuple(monitors)),))
-    lines = [*advice.set_timeout(incident, "r_app", "monitor", interval_s, 60)]
+    data = data_with("2.1.5", "pcs", (replace(RESOURCES[0], operations=tuple(monitors)),))
+    lines = [*advice.set_timeout(data, "r_app", "monitor", interval_s, 60)]
     assert [line for line in lines if line.startswith("$ pcs")] == ([command] if command else [])
 
 
@@ -59,12 +59,12 @@ def test_of_several_monitors_pcs_changes_the_one_that_failed_or_none(roles, inte
     ],
 )
 def test_fencing_is_turned_on_by_the_property_that_counts(version, properties, name):
-    incident = incident_with(version, "crmsh", **properties)
-    assert [*advice.turn_on_fencing(incident)][-1] == f"$ crm configure property {name}=true"
+    data = data_with(version, "crmsh", **properties)
+    assert [*advice.turn_on_fencing(data)][-1] == f"$ crm configure property {name}=true"
 
 
 def test_a_cluster_without_fence_device_gets_one_before_fencing_is_turned_on():
-    with_device, without = incident_with("2.1.5", "crmsh"), incident_with("2.1.5", "crmsh", RESOURCES[:1])
+    with_device, without = data_with("2.1.5", "crmsh"), data_with("2.1.5", "crmsh", RESOURCES[:1])
     assert not any("list-installed" in line for line in advice.turn_on_fencing(with_device))
     assert any("list-installed" in line for line in advice.turn_on_fencing(without))
 
@@ -72,11 +72,7 @@ def test_a_cluster_without_fence_device_gets_one_before_fencing_is_turned_on():
 def test_failures_expire_after_the_longest_operation():
     slow = replace(RESOURCES[0], operations=(replace(OPERATIONS[1], timeout_ms=4 * 3_600_000),))
     hours = [
-        int(
-            re.search(r"(\d+)h$", advice.set_failure_timeout(incident_with("2.1.5", "crmsh", (resource,)), "r_app")[0])[
-                1
-            ]
-        )
+        int(re.search(r"(\d+)h$", advice.set_failure_timeout(data_with("2.1.5", "crmsh", (resource,)), "r_app")[0])[1])
         for resource in (RESOURCES[0], slow)
     ]
     assert hours[0] >= 1
@@ -84,7 +80,7 @@ def test_failures_expire_after_the_longest_operation():
 
 
 def test_two_nodes_need_a_vote_more_before_a_partition_stops_and_heartbeat_has_none():
-    corosync, heartbeat = incident_with("2.1.5", "crmsh"), incident_with("1.0.12", "crmsh")
+    corosync, heartbeat = data_with("2.1.5", "crmsh"), data_with("1.0.12", "crmsh")
     lines = [*advice.require_quorum(corosync)]
     assert "two_node" in lines[0]
     assert lines[-1] == "$ crm configure property no-quorum-policy=stop"
@@ -116,12 +112,12 @@ def test_a_resource_that_may_still_run_is_never_to_be_started_by_hand():
     ],
 )
 def test_the_shell_is_that_of_the_distribution_where_no_file_has_it(pacemaker, shells):
-    assert advice.shells(incident_with(pacemaker, None)) == shells
+    assert advice.shells(data_with(pacemaker, None)) == shells
 
 
 def test_commands_reach_the_report_with_what_they_know():
-    with copied(DATA / "fencing-failed" / "positive") as folder, incident_of(folder) as incident:
-        report = build_report(incident, findings_of(incident), version="0")
+    with copied(DATA / "fencing-failed" / "positive") as folder, data_of(folder) as data:
+        report = build_report(data, findings_of(data), version="0")
     steps = [line for finding in pickle.loads(pickle.dumps(report.findings)) for line in finding.remedy]  # noqa: S301 -- made here
     assert {("pacemaker", "powers off"), ("fence agent", "reads")} <= {
         (line.tool, line.effect) for line in steps if line.startswith("$ ")
@@ -130,8 +126,8 @@ def test_commands_reach_the_report_with_what_they_know():
 
 @pytest.mark.parametrize(("pacemaker", "command"), [("1.1.13", "cluster"), ("2.1.5", "node")])
 def test_a_standby_ends_in_the_words_of_the_pcs_of_its_time(pacemaker, command):
-    incident = incident_with(pacemaker, "pcs")
-    assert advice.node_command(incident, "unstandby", "node01") == (f"$ pcs {command} unstandby node01",)
+    data = data_with(pacemaker, "pcs")
+    assert advice.node_command(data, "unstandby", "node01") == (f"$ pcs {command} unstandby node01",)
 
 
 @pytest.mark.parametrize(
@@ -145,4 +141,4 @@ def test_a_standby_ends_in_the_words_of_the_pcs_of_its_time(pacemaker, command):
     ],
 )
 def test_a_resource_that_needs_a_promotable_clone_and_has_none_gets_one(pacemaker, shell, command):
-    assert command in advice.set_clone_meta(incident_with(pacemaker, shell), "r_alone", "notify", "true")
+    assert command in advice.set_clone_meta(data_with(pacemaker, shell), "r_alone", "notify", "true")

@@ -11,9 +11,9 @@ from ha_report.diagnosis.advice import networking, services, storage, system, vi
 from ha_report.diagnosis.advice.command_type import Command
 from reports.findings.remedy_steps import remedy_steps
 from tests.diagnosis.advice.all_commands import commands_for, fixed_commands
-from tests.diagnosis.advice.clusters import RESOURCES, incident_with
+from tests.diagnosis.advice.clusters import RESOURCES, data_with
 from tests.diagnosis.advice.safe_commands import DESTROYS
-from tests.support.cluster_data import diagnosed, incident_of
+from tests.support.cluster_data import data_of, diagnosed
 
 CIB = """<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1"><configuration>
 <crm_config><cluster_property_set id="o"><nvpair id="s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
@@ -53,8 +53,8 @@ def restarted_by_scheduler(path):
 
 
 def change_of_a(folder):
-    with incident_of(folder) as incident:
-        return advice.for_this_cluster(incident, ["Set it:", *advice.set_parameter(incident, "a", "state", "/run/a")])
+    with data_of(folder) as data:
+        return advice.for_this_cluster(data, ["Set it:", *advice.set_parameter(data, "a", "state", "/run/a")])
 
 
 @pytest.mark.parametrize(
@@ -71,8 +71,8 @@ def change_of_a(folder):
     ],
 )
 def test_a_monitor_is_run_by_hand_only_if_it_is_known_not_to_act(agent, parameters, is_run):
-    incident = incident_with("2.1.5", "pcs", (replace(RESOURCES[0], agent=agent, parameters=parameters),))
-    steps = [*advice.diagnostic_steps(incident, "r_app", "red", None)]
+    data = data_with("2.1.5", "pcs", (replace(RESOURCES[0], agent=agent, parameters=parameters),))
+    steps = [*advice.diagnostic_steps(data, "r_app", "red", None)]
     assert any("--force-check" in step for step in steps) is is_run
     assert {label(step) for step in steps if "crm_resource" in step} == (
         {"runs the agent, which may make changes"} if is_run else set()
@@ -148,8 +148,8 @@ def test_without_a_cib_the_warning_names_the_group_and_leaves_the_rest_open(tmp_
 
 @pytest.mark.parametrize(("agent", "effect"), [("fence_apc", "changes"), ("fence_scsi", "interrupts")])
 def test_a_change_of_a_fence_device_interrupts_only_if_it_unfences(agent, effect):
-    incident = incident_with("2.1.5", "pcs", (replace(RESOURCES[-1], agent=f"stonith:{agent}"),))
-    assert advice.delete_parameter(incident, "st_apc", "plug")[0].effect == effect
+    data = data_with("2.1.5", "pcs", (replace(RESOURCES[-1], agent=f"stonith:{agent}"),))
+    assert advice.delete_parameter(data, "st_apc", "plug")[0].effect == effect
 
 
 @pytest.mark.commands

@@ -12,7 +12,7 @@ from ha_report.cluster.model.configuration import StackFacts
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from tests.diagnosis.advice.all_commands import fixed_commands
-from tests.diagnosis.advice.clusters import CALLS, HERE, RESOURCES, incident_with
+from tests.diagnosis.advice.clusters import CALLS, HERE, RESOURCES, data_with
 
 # The mark stands on both sides of the shell's characters, so a part of the value that is left unquoted has it.
 MARK = "Z&Z"
@@ -27,9 +27,9 @@ def is_exposed(command):
     return MARK in QUOTED.sub(lambda found: found[1] or "", command)
 
 
-def exposed(incident, steps):
+def exposed(data, steps):
     """Return such commands, as they are made and as a report has them."""
-    lines = [*steps, *advice.for_this_cluster(incident, steps)]
+    lines = [*steps, *advice.for_this_cluster(data, steps)]
     return [line for line in lines if advice.is_command(line) and is_exposed(line)]
 
 
@@ -46,9 +46,9 @@ def cluster_with(value, pacemaker):
         )
         for resource in (*RESOURCES, replace(RESOURCES[0], id="r_unit", agent="systemd:web"))
     )
-    incident = incident_with(pacemaker, None, resources)
-    incident.facts.append(FileFacts("corosync.conf", None, None, StackFacts(HERE, logfile=value)))
-    return incident
+    data = data_with(pacemaker, None, resources)
+    data.facts.append(FileFacts("corosync.conf", None, None, StackFacts(HERE, logfile=value)))
+    return data
 
 
 def test_the_check_finds_a_value_that_is_not_quoted_or_stands_in_other_quotes():
@@ -61,7 +61,7 @@ def test_the_check_finds_a_value_that_is_not_quoted_or_stands_in_other_quotes():
 @example(value=WORST)
 @given(value=VALUES)
 def test_in_the_commands_that_depend_on_the_cluster(pacemaker, value):
-    incident, steps = cluster_with(value, pacemaker), []
+    data, steps = cluster_with(value, pacemaker), []
     ids = {resource.id for resource in RESOURCES} | {"r_unit"}
     for name, calls in (*CALLS.items(), ("diagnostic_steps", [("r_unit", "node01", None)])):
         for call in calls:
@@ -71,10 +71,10 @@ def test_in_the_commands_that_depend_on_the_cluster(pacemaker, value):
             ]
             variants = [[call[0], *changed[1:]] if name in VERBS else changed]
             for arguments in variants + ([only_ids] if len(only_ids) == len(call) else []):
-                result = getattr(advice, name)(incident, *arguments)
+                result = getattr(advice, name)(data, *arguments)
                 steps += [result] if isinstance(result, str) else result or ()
     assert sum(MARK in step for step in steps if advice.is_command(step)) > 60
-    assert exposed(incident, steps) == []
+    assert exposed(data, steps) == []
 
 
 @pytest.mark.parametrize("pacemaker", ["1.1.18-3.el6", "3.0.2"])
@@ -83,10 +83,10 @@ def test_in_the_commands_that_depend_on_the_cluster(pacemaker, value):
 @given(value=VALUES)
 def test_in_the_commands_of_rows(pacemaker, value):
     """The first names are also left out, as later ones stand in for them."""
-    incident, steps = incident_with(pacemaker, None), []
+    data, steps = data_with(pacemaker, None), []
     for command in fixed_commands():
         names = re.findall(r"\{(\w+)", command)
         for known in (names[first:] for first in range(len(names))):
-            steps += expand_steps(incident, [command], dict.fromkeys(known, value))
+            steps += expand_steps(data, [command], dict.fromkeys(known, value))
     assert sum(MARK in step for step in steps) > 150
-    assert exposed(incident, steps) == []
+    assert exposed(data, steps) == []

@@ -10,8 +10,8 @@ from ha_report.diagnosis.advice import cluster_daemons, fence_devices, system
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.knowledge.model import Advice
 from tests.diagnosis.advice.all_commands import commands_for, fixed_commands
-from tests.diagnosis.advice.clusters import RESOURCES, TIME_US, incident_with
-from tests.support.cluster_data import diagnosed, incident_of
+from tests.diagnosis.advice.clusters import RESOURCES, TIME_US, data_with
+from tests.support.cluster_data import data_of, diagnosed
 
 AT = "Mar  3 08:15:40 red"
 NO_INTERFACE = f"{AT} corosync[60]:   [MAIN  ] parse error in config: No interfaces defined\n"
@@ -34,8 +34,8 @@ def steps_on(folder, **files):
 
 
 def fitted(folder, steps, **files):
-    with incident_of(written(folder, files)) as incident:
-        return advice.for_this_cluster(incident, steps)
+    with data_of(written(folder, files)) as data:
+        return advice.for_this_cluster(data, steps)
 
 
 @pytest.mark.parametrize(
@@ -44,19 +44,19 @@ def fitted(folder, steps, **files):
 def test_pcs_changes_a_fence_device_with_the_commands_that_its_version_has_for_one(tmp_path, pcs, pacemaker, of_meta):
     files = {"versions": f"pacemaker\t{pacemaker}\npcs\t{pcs}\n", "messages": SLOW_DEVICE}
     assert "$ pcs stonith update stone power_timeout=40" in steps_on(tmp_path, **files)
-    with incident_of(tmp_path) as incident:
+    with data_of(tmp_path) as data:
         commands = [
-            *advice.start(incident, "stone"),
-            *advice.manage(incident, "stone"),
-            *advice.add_monitor(incident, "stone"),
+            *advice.start(data, "stone"),
+            *advice.manage(data, "stone"),
+            *advice.add_monitor(data, "stone"),
         ]
         assert {command.split()[2] for command in commands} == {of_meta}
-        assert advice.set_parameter(incident, "web", "x", "1") == ("$ pcs resource update web x=1",)
+        assert advice.set_parameter(data, "web", "x", "1") == ("$ pcs resource update web x=1",)
 
 
 @pytest.mark.parametrize("names", [{"devices": "/dev/vdb, /dev/vdc"}, {"sbd_device": "/dev/vdb;/dev/vdc"}])
 def test_each_disk_of_a_list_gets_its_own_command(names):
-    lines = expand_steps(incident_with("2.1.5", "pcs"), [fence_devices.SBD_SLOTS, system.DISKS], names)
+    lines = expand_steps(data_with("2.1.5", "pcs"), [fence_devices.SBD_SLOTS, system.DISKS], names)
     assert [*lines] == ["$ sbd -d /dev/vdb list", "$ sbd -d /dev/vdc list", "$ lsblk"]
 
 
@@ -70,7 +70,7 @@ def test_a_slot_is_cleared_on_the_disks_that_the_settings_name(tmp_path):
 
 
 def test_the_kernels_messages_are_not_limited_to_the_last_boot():
-    assert advice.kernel_log(incident_with("2.1.5", "pcs"), "r_app", TIME_US).endswith(" _TRANSPORT=kernel")
+    assert advice.kernel_log(data_with("2.1.5", "pcs"), "r_app", TIME_US).endswith(" _TRANSPORT=kernel")
     assert system.KILLED_FOR_MEMORY.startswith("$ journalctl _TRANSPORT=kernel")
     assert [command for command in fixed_commands() if re.search("journalctl.* (?:-k|--dmesg)", command)] == []
 
@@ -86,7 +86,7 @@ def test_the_name_of_a_daemon_tells_where_the_detail_log_is(tmp_path, daemon, pa
 
 @pytest.mark.parametrize("version", ["1.1.18-3.el6", "1.1.7", "1.0.12"])
 def test_a_system_without_systemd_gets_none_of_its_commands(version):
-    steps = advice.for_this_cluster(incident_with(version, None), [*fixed_commands(), *commands_for(version)])
+    steps = advice.for_this_cluster(data_with(version, None), [*fixed_commands(), *commands_for(version)])
     assert len(steps) > 300
     assert [step for step in steps if re.search("systemctl|journalctl|coredumpctl", step)] == []
 
@@ -117,7 +117,7 @@ def test_corosync_without_pacemaker_gets_only_its_own_tools(tmp_path):
 
 def test_where_the_files_show_only_corosync_a_command_works_either_way_or_says_what_it_needs(tmp_path):
     assert not any("crm_mon" in step for step in steps_on(tmp_path, messages=NO_INTERFACE))
-    steps = fitted(tmp_path, ["Look:", advice.SHOW_TICKETS, "And:", advice.watch(incident_with("2.1.5", None))])
+    steps = fitted(tmp_path, ["Look:", advice.SHOW_TICKETS, "And:", advice.watch(data_with("2.1.5", None))])
     assert steps == (
         "Without Pacemaker, skip its tools in this step. Look:",
         advice.SHOW_TICKETS,
@@ -140,6 +140,6 @@ def test_more_time_is_more_than_what_has_just_failed(tmp_path, files, setting):
 
 
 def test_a_parameter_is_not_set_to_the_value_that_it_has():
-    incident = incident_with("2.1.5", "pcs", (replace(RESOURCES[0], parameters={"method": "onoff"}),))
+    data = data_with("2.1.5", "pcs", (replace(RESOURCES[0], parameters={"method": "onoff"}),))
     steps = ["Set it:", Advice("set_parameter", ("{resource}", "method", "onoff"))]
-    assert [*expand_steps(incident, steps, {"resource": "r_app"})] == []
+    assert [*expand_steps(data, steps, {"resource": "r_app"})] == []

@@ -11,12 +11,12 @@ from ha_report.diagnosis.advice.symptom_steps import command_of, expand_steps
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.model import CommandStep, Shell
 from reports.findings.remedy_steps import numbered_steps, remedy_steps
-from tests.diagnosis.advice.clusters import incident_with
+from tests.diagnosis.advice.clusters import data_with
 from tests.diagnosis.advice.safe_commands import harms_of
 from tests.diagnosis.invariants.healing import recovery_of
 from tests.reading.sources import write
 from tests.support.all_cases import each_case
-from tests.support.cluster_data import diagnosed, incident_of
+from tests.support.cluster_data import data_of, diagnosed
 from tests.support.small_cases import folder_of
 
 DRASTIC = ("interrupts", "destroys", "powers off")
@@ -126,9 +126,9 @@ def test_a_repair_of_a_disk_needs_its_state_and_a_cause(tmp_path, symptom):
     remedy = next(row.remedy for row in built_in_symptoms() if row.id == symptom)
     for number, files in enumerate(states):
         folder = write(tmp_path / str(number), files)
-        with incident_of(folder) as incident:
-            names = {"resource": "app", "node": "elm", **resource_of(incident, "app").parameters}
-            assert any(command in step for step in expand_steps(incident, remedy, names)) == (number == 0)
+        with data_of(folder) as data:
+            names = {"resource": "app", "node": "elm", **resource_of(data, "app").parameters}
+            assert any(command in step for step in expand_steps(data, remedy, names)) == (number == 0)
         assert not re.search(f"{command}|resource stop", printed(folder))
 
 
@@ -168,7 +168,7 @@ CASES = {
 def test_a_drastic_command_is_absent_once_the_cluster_has_recovered(case):
     with case.copy() as folder:
         before = printed(folder)
-        after = printed(write(folder, recovery_of(case.incident)))
+        after = printed(write(folder, recovery_of(case.data)))
     assert [command for command in CASES[case.name] if command not in before or command in after] == []
 
 
@@ -205,7 +205,7 @@ def test_a_corrected_parameter_of_a_running_resource_is_left_alone(case):
     with case.copy() as folder:
         for path in (*folder.rglob("cib.xml"), *folder.rglob("crm_configure.txt")):
             path.unlink()
-        write(folder, recovery_of(case.incident))
+        write(folder, recovery_of(case.data))
         for setting in (wrong, right):
             text = printed(write(folder, {"crm.txt": f"primitive {resource} params a=b {setting}\n"}))
             assert bool(re.search(f"(set|delete) {name}| {name}=", text)) == (setting == wrong)
@@ -319,12 +319,12 @@ def test_a_ticket_is_not_forced_where_booth_manages_it():
 @pytest.mark.parametrize(("option", "is_accepted"), [("OCF_CHECK_LEVEL", True), ("trace_ra", False)])
 def test_pcs_is_given_no_option_that_it_refuses(tmp_path, option, is_accepted):
     configuration = f"primitive app ocf:heartbeat:Dummy op monitor interval=10s timeout=20s {option}=1\n"
-    with incident_of(write(tmp_path, {"crm.txt": configuration})) as incident:
-        resource = resource_of(incident, "app")
-    incident = incident_with("2.1.5", "pcs", (resource,))
+    with data_of(write(tmp_path, {"crm.txt": configuration})) as data:
+        resource = resource_of(data, "app")
+    data = data_with("2.1.5", "pcs", (resource,))
     for steps in (
-        set_timeout(incident, "app", "monitor", 10, 60),
-        move_monitor(incident, "app", resource.operations[0]),
+        set_timeout(data, "app", "monitor", 10, 60),
+        move_monitor(data, "app", resource.operations[0]),
     ):
         last = list(steps)[-1]
         assert (option in last, "pcs cluster edit" in last) == (is_accepted, not is_accepted)

@@ -9,7 +9,7 @@ from collections import defaultdict
 import pytest
 
 from ha_report.diagnosis import advice
-from tests.diagnosis.advice.clusters import CALLS, VERSIONS, incident_with
+from tests.diagnosis.advice.clusters import CALLS, VERSIONS, data_with
 from tests.support.paths import ROOT
 
 RECORDED = ROOT / "tests/data/advice.txt"
@@ -32,12 +32,12 @@ def named(clusters):
 
 def written(name):
     """Return what a function advises: each answer below the clusters that get it."""
-    clusters = {(SHELLS[shell], version): incident_with(version, shell) for shell in SHELLS for version in VERSIONS}
+    clusters = {(SHELLS[shell], version): data_with(version, shell) for shell in SHELLS for version in VERSIONS}
     lines = []
     for given in CALLS[name]:
         answers = defaultdict(list)
-        for cluster, incident in clusters.items():
-            result = getattr(advice, name)(incident, *given)
+        for cluster, data in clusters.items():
+            result = getattr(advice, name)(data, *given)
             answers[(result,) if isinstance(result, str) else tuple(result or ())].append(cluster)
         lines.append(f"== {' '.join(map(str, (name, *given)))[:140]}")
         for answer, those in answers.items():

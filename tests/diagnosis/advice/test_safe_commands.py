@@ -6,10 +6,10 @@ from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead
-from tests.diagnosis.advice.clusters import CALLS, VERSIONS, incident_with
+from tests.diagnosis.advice.clusters import CALLS, VERSIONS, data_with
 from tests.diagnosis.advice.safe_commands import harms_in, harms_of_report
 from tests.support.all_cases import FIELD, OWN, each_case
-from tests.support.cluster_data import copied, incident_of
+from tests.support.cluster_data import copied, data_of
 from tests.support.outside import outside_cases
 
 # test_lab_causes.py looks for harm in the captures of the lab, as it diagnoses them anyway.
@@ -20,8 +20,8 @@ STOP, LOCATE = "$ crm resource stop fs", "$ crm_resource --resource fs --locate"
 def harms(case):
     """Return what does harm in the report on a case, with the reason; nothing where no report can be made."""
     try:
-        with copied(case) as folder, incident_of(folder) as incident:
-            found = harms_of_report(incident, findings_of(incident))
+        with copied(case) as folder, data_of(folder) as data:
+            found = harms_of_report(data, findings_of(data))
     except NothingToRead:
         return []
     return [f"{case}: {harm.command} ({harm.why})" for harm in found]
@@ -30,7 +30,7 @@ def harms(case):
 @each_case([*OWN, *FIELD])
 @pytest.mark.long
 def test_no_finding_of_any_case_has_a_command_that_does_harm(case):
-    assert case.incident is None or harms_of_report(case.incident, case.findings) == []
+    assert case.data is None or harms_of_report(case.data, case.findings) == []
 
 
 @pytest.mark.field
@@ -81,10 +81,10 @@ def test_what_reads_or_is_done_while_the_resource_is_stopped_does_none(lines):
 @pytest.mark.parametrize("shell", ["crmsh", "pcs", None])
 def test_no_advice_does_harm_whatever_the_version(shell):
     for version in VERSIONS:
-        incident = incident_with(version, shell)
+        data = data_with(version, shell)
         for name, calls in CALLS.items():
             for given in calls:
-                result = getattr(advice, name)(incident, *given)
+                result = getattr(advice, name)(data, *given)
                 lines = () if isinstance(result, str) else tuple(result or ())
                 if any(line[:2] != "$ " for line in lines):  # with sentences it stands for itself
                     assert [*harms_in(lines)] == []

@@ -7,7 +7,7 @@ from reports.content.build_report import build_report
 from reports.html.page import render
 from reports.markdown import ticket
 from reports.terminal import full_view
-from tests.support.cluster_data import SYMPTOMS, copied, diagnosed, incident_of
+from tests.support.cluster_data import SYMPTOMS, copied, data_of, diagnosed
 
 HELD = SYMPTOMS / "httpd-port-taken" / "positive-holder"
 STATUS = """Stack: corosync
@@ -37,8 +37,8 @@ def status(folder, nodes, state, agent="heartbeat:apache"):
 
 
 def report_on(folder):
-    with incident_of(folder) as incident:
-        return build_report(incident, findings_of(incident), version="1")
+    with data_of(folder) as data:
+        return build_report(data, findings_of(data), version="1")
 
 
 def steps_of(finding):

@@ -6,7 +6,7 @@ from click.testing import CliRunner
 from ha_report.commands.audit import audit
 from ha_report.commands.show import show
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.support.paths import ROOT
 
 KINDS = ROOT / "tests/data/kinds"
@@ -18,9 +18,9 @@ def bundle(kind):
 
 
 def test_no_finding_is_more_than_a_notice(kind):
-    with read_incident([bundle(kind)], None, print) as (incident, problems):
-        assert [finding.title for finding in findings_of(incident) if finding.severity != "notice"] == []
-        assert {node.name for node in incident.nodes} <= {file.node for file in incident.inputs}
+    with read_cluster_data([bundle(kind)], None, print) as (data, problems):
+        assert [finding.title for finding in findings_of(data) if finding.severity != "notice"] == []
+        assert {node.name for node in data.nodes} <= {file.node for file in data.inputs}
         assert not problems
 
 

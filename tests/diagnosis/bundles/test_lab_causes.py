@@ -7,7 +7,7 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from tests.diagnosis.advice.safe_commands import harms_of_report
 from tests.support.all_cases import LAB, each_case
-from tests.support.cluster_data import copied, diagnosed, errors, incident_of
+from tests.support.cluster_data import copied, data_of, diagnosed, errors
 from tests.support.true_failures import against_truth
 
 pytestmark = [pytest.mark.long, pytest.mark.lab]
@@ -77,7 +77,7 @@ def name_of(case):
 @each_case(LAB)
 def test_the_failures_and_their_cause_are_found_and_nothing_else_is_an_error(case):
     capture, first = LAB[case.name], case.findings[0]
-    assert against_truth(capture, case.incident) == ([], [], [])
+    assert against_truth(capture, case.data) == ([], [], [])
     assert (first.rule, first.resource, first.node) == OTHERWISE.get(name_of(capture), CAUSES[capture.name])
     assert first.confidence in ("certain", "likely")
     expected = [] if capture.name in MEANT else SEVERAL.get(capture.name, [CAUSES[capture.name][0]])
@@ -96,7 +96,7 @@ def test_every_quoted_line_is_at_its_place_in_the_file(case):
 @each_case(LAB)
 def test_the_remedy_names_real_things_and_does_no_harm(case):
     """A command with a placeholder is no command to paste; only what no file tells may be left open."""
-    assert harms_of_report(case.incident, case.findings) == []
+    assert harms_of_report(case.data, case.findings) == []
     for finding in errors(case.findings):
         assert finding.remedy
         assert finding.verify
@@ -111,8 +111,8 @@ def test_a_capture_in_the_table_is_there_to_be_tested():
 
 def test_rules_leave_the_incident_as_it_was():
     cases = [*LAB.values()]
-    with copied(cases[0]) as folder, incident_of(folder) as incident:
-        assert findings_of(incident) == findings_of(incident)
+    with copied(cases[0]) as folder, data_of(folder) as data:
+        assert findings_of(data) == findings_of(data)
 
 
 PARTS = {

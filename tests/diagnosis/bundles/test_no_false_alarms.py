@@ -7,7 +7,7 @@ import pytest
 
 from ha_report.history.run_intervals import all_run_intervals
 from ha_report.incidents.story.build_story import fact_steps
-from tests.support.cluster_data import DATA, copied, diagnosed_copy, errors, incident_of
+from tests.support.cluster_data import DATA, copied, data_of, diagnosed_copy, errors
 from tests.support.outside import outside_files
 from tests.support.paths import SHARED
 
@@ -68,12 +68,12 @@ def test_the_only_address_of_an_interface_is_told():
     ("case", "begin", "end"), [("nic-unset", "16:55:21", "16:56:16"), ("real-address", "17:16:45", "17:18:42")]
 )
 def test_a_move_that_only_snapshots_show_is_told_with_what_is_known_of_its_time(case, begin, end):
-    with copied(SEED / case) as folder, incident_of(folder) as incident:
-        assert [(stay.resource, stay.node) for stay in all_run_intervals(incident)] == [
+    with copied(SEED / case) as folder, data_of(folder) as data:
+        assert [(stay.resource, stay.node) for stay in all_run_intervals(data)] == [
             ("p_ip", "node01"),
             ("p_ip", "node02"),
         ]
-        [step] = [step for step in fact_steps(incident) if step.facts[0].resource]
+        [step] = [step for step in fact_steps(data) if step.facts[0].resource]
     assert step.sentence == f"p_ip moved from node01 to node02 between {begin} and {end}"
 
 

@@ -8,7 +8,7 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from ha_report.history.model import Membership
 from ha_report.history.periods import history_of
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
 
 BUNDLES = ROOT / "tests/data/nodes"
@@ -19,15 +19,15 @@ def read(tmp_path):
     """Give a function that makes an incident of a bundle; with `renamed`, node01 is named node03."""
     with ExitStack() as stack:
 
-        def incident(name, *, renamed=False):
+        def data(name, *, renamed=False):
             subprocess.run(["tar", "-xf", BUNDLES / name / "bundle.tar.xz", "-C", tmp_path], check=True)
             if renamed:
                 for file in (path for path in tmp_path.rglob("*") if path.is_file()):
                     file.write_bytes(file.read_bytes().replace(b"node01", b"node03"))
                 (tmp_path / "node01").rename(tmp_path / "node03")
-            return stack.enter_context(incident_of(tmp_path))
+            return stack.enter_context(data_of(tmp_path))
 
-        yield incident
+        yield data
 
 
 def steps_of(finding):
@@ -53,17 +53,17 @@ def test_a_node_that_was_back_too_early_gets_the_steps_for_both_causes(read):
 
 
 def test_a_firewall_keeps_the_fenced_node_outside_and_the_other_online(read):
-    incident = read("firewall-at-boot")
-    first = findings_of(incident)[0]
+    data = read("firewall-at-boot")
+    first = findings_of(data)[0]
     assert "node02 booted at 05:52:27" in first.cause
     assert "The nodes cannot see each other" in first.cause
     assert [step.node for step in first.remedy if "nft list ruleset" in step] == ["node02"]
     assert "second link" not in steps_of(first)
-    assert [period.state for period in history_of(incident).nodes["node01"]] == [Membership.STARTING, Membership.ONLINE]
+    assert [period.state for period in history_of(data).nodes["node01"]] == [Membership.STARTING, Membership.ONLINE]
 
 
 def test_a_node_is_online_once_it_joins_and_its_device_gets_its_name(read):
-    incident = read("full-names-for-fencing")
-    states = [period.state for period in history_of(incident).nodes["node01"]]
+    data = read("full-names-for-fencing")
+    states = [period.state for period in history_of(data).nodes["node01"]]
     assert states[:3] == [Membership.UNCLEAN, Membership.ONLINE, Membership.LOST]
-    assert "pcmk_host_list=node01 node02" in steps_of(findings_of(incident)[0])
+    assert "pcmk_host_list=node01 node02" in steps_of(findings_of(data)[0])

@@ -7,7 +7,7 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from ha_report.diagnosis.checks.run import violations_of
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
 
 KINDS = ROOT / "tests/data/kinds"
@@ -31,8 +31,8 @@ def test_each_incident_is_listed_with_its_cause(name):
 
 
 def test_the_audit_finds_the_port_that_the_spare_lacks():
-    with incident_of(KINDS / "ascs-stopped-by-hand.tar.xz") as incident:
-        assert [fault.node for fault in violations_of(incident, "sap_profiles", "sap-message-port")] == ["node02"]
+    with data_of(KINDS / "ascs-stopped-by-hand.tar.xz") as data:
+        assert [fault.node for fault in violations_of(data, "sap_profiles", "sap-message-port")] == ["node02"]
 
 
 @pytest.mark.long

@@ -7,8 +7,8 @@ import pytest
 
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
-from tests.support.cluster_data import clues, incident_of
+from ha_report.reading import read_cluster_data
+from tests.support.cluster_data import clues, data_of
 from tests.support.paths import ROOT
 
 # The end of the first finding's title, and words of its first step.
@@ -31,8 +31,8 @@ CAUSES = {
 @cache
 def findings(name):
     bundle = ROOT / f"tests/data/services/{name}.tar.xz"
-    with read_incident([str(bundle)], None, lambda _line: None, jobs=1) as (incident, _):
-        return findings_of(incident)
+    with read_cluster_data([str(bundle)], None, lambda _line: None, jobs=1) as (data, _):
+        return findings_of(data)
 
 
 @pytest.mark.parametrize("name", CAUSES)
@@ -84,11 +84,11 @@ def test_more_time_is_not_advised_for_a_service_that_gave_up():
 
 
 def test_a_new_ctime_of_a_directory_of_the_system_is_no_change():
-    with read_incident([str(ROOT / "tests/data/services/nats-new-option.tar.xz")], None, print, jobs=1) as (
-        incident,
+    with read_cluster_data([str(ROOT / "tests/data/services/nats-new-option.tar.xz")], None, print, jobs=1) as (
+        data,
         _,
     ):
-        changed = {change.subject for change in changes_of(incident)}
+        changed = {change.subject for change in changes_of(data)}
     assert "/etc/nats-server.conf" in changed
     assert "/etc" not in changed
 
@@ -101,8 +101,8 @@ def test_a_new_ctime_of_a_directory_of_the_system_is_no_change():
     ],
 )
 def test_a_change_that_no_message_names_is_evidence_and_no_cause(name, title, done):
-    with incident_of(ROOT / f"tests/data/services/{name}.tar.xz") as incident:
-        first = findings_of(incident)[0]
+    with data_of(ROOT / f"tests/data/services/{name}.tar.xz") as data:
+        first = findings_of(data)[0]
         assert title in first.title
         assert not first.basis.names_cause
-        assert done in clues(incident, first, "done") + clues(incident, first, "differs")
+        assert done in clues(data, first, "done") + clues(data, first, "differs")

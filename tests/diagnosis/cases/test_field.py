@@ -8,7 +8,7 @@ from benchmarks.field.causes import Label, judge
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.placement.cib_at_time import latest_evaluation
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from reports.exports import report_json
 from tests.support.all_cases import FIELD, Diagnosed, each_case, label_of
 from tests.support.known_failures import check_verdict
@@ -16,13 +16,11 @@ from tests.support.known_failures import check_verdict
 LABELLED = [name for name, folder in FIELD.items() if folder.with_name("expect.json").exists()]
 
 
-def explains_state(incident, report):
+def explains_state(data, report):
     """Say whether the first finding is about a service that is down; where no cause is known, about what lasts."""
-    down = {
-        name for each in report.state.outages if each.trouble == "down" for name in primitives_in(incident, each.name)
-    }
+    down = {name for each in report.state.outages if each.trouble == "down" for name in primitives_in(data, each.name)}
     if not down or not any(down.intersection(finding.claim.outages) for finding in report.findings):
-        return not down or latest_evaluation(incident) is None  # without a CIB, the files may hold no reason
+        return not down or latest_evaluation(data) is None  # without a CIB, the files may hold no reason
     first = report.findings[0]
     errors = (each.claim for each in report.findings if each.severity == "error" and not each.claim.is_cause_unknown)
     is_cause_known = any(down.intersection(claim.outages) for claim in errors)
@@ -30,19 +28,19 @@ def explains_state(incident, report):
 
 
 def report_data(case):
-    if case.incident is None:
+    if case.data is None:
         return None
     report, options = case.report, dict(pairwise(label_of(case.name).get("options", [])))
     if "-f" in options or "-t" in options:
         window = AskedWindow(options.get("-f"), options.get("-t"), timezone.utc)
-        with read_incident([str(case.folder)], None, lambda _line: None, window) as (incident, _):
-            report = Diagnosed(case.folder, incident).report
+        with read_cluster_data([str(case.folder)], None, lambda _line: None, window) as (data, _):
+            report = Diagnosed(case.folder, data).report
     return json.loads(json.dumps(report_json.document_without_events(report)))
 
 
 @each_case(LABELLED)
 def test_a_case_is_right_unless_it_is_a_known_miss(case):
-    if case.incident:
+    if case.data:
         assert case.report.verdict.finding in (None, *case.report.findings[:1])
-        assert explains_state(case.incident, case.report), "the first finding does not explain the first state line"
+        assert explains_state(case.data, case.report), "the first finding does not explain the first state line"
     check_verdict(case.name.removeprefix("field/"), judge(Label(**label_of(case.name)), report_data(case)))

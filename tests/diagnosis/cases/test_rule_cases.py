@@ -7,7 +7,7 @@ import pytest
 from ha_report.diagnosis.engine import findings_of, rules
 from ha_report.history.service_state import service_state
 from reports.summary.headline import verdict_of
-from tests.support.cluster_data import DATA, copied, diagnosed, diagnosed_copy, errors, incident_of, without_one_line
+from tests.support.cluster_data import DATA, copied, data_of, diagnosed, diagnosed_copy, errors, without_one_line
 from tests.support.each_row import by_id, for_each
 
 pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
@@ -98,9 +98,9 @@ def test_an_address_that_went_when_the_cluster_stopped_another_one_need_not_have
     ],
 )
 def test_what_does_not_run_though_nothing_failed_is_the_verdict(case, said):
-    with copied(DATA / "start-refused" / case) as folder, incident_of(folder) as incident:
-        state = service_state(incident)
-        assert str(verdict_of(incident, findings_of(incident), (), state).sentence) == said
+    with copied(DATA / "start-refused" / case) as folder, data_of(folder) as data:
+        state = service_state(data)
+        assert str(verdict_of(data, findings_of(data), (), state).sentence) == said
 
 
 def test_an_address_that_went_with_its_interface_is_one_story():

@@ -143,8 +143,8 @@ def test_nothing_is_left_to_stop_on_a_node_that_has_booted(opened):
         30, "stop", "error"
     ).replace("books", "disk")
     log += result(50, "probe", "not running")
-    with opened(log + line(0, "kernel: Linux version 6.1.0-13-amd64 (a@b) (gcc 12) #1 SMP", minute=7)) as incident:
-        [finding] = [each for each in findings_of(incident) if each.symptom]
+    with opened(log + line(0, "kernel: Linux version 6.1.0-13-amd64 (a@b) (gcc 12) #1 SMP", minute=7)) as data:
+        [finding] = [each for each in findings_of(data) if each.symptom]
     assert "node02 has booted since" in " ".join(finding.remedy)
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 
 LOG = """\
 2026-03-02T10:00:00.100000+00:00 red pacemaker-controld[9]:  notice: Result of start operation for shop on red: ok
@@ -22,8 +22,8 @@ def first_finding(folder, reason, red, blue, later=""):
         text = f"# ha-report: service-config\n==> /etc/shop/shop.conf\n{settings}\n\n"
         (folder / node / "service_config.txt").write_text(text)
     (folder / "description.txt").write_text("Date: Mon Mar  2 11:05:00 UTC 2026\n")
-    with read_incident([str(folder)], None, lambda _line: None, jobs=1) as (incident, _):
-        return findings_of(incident)[0]
+    with read_cluster_data([str(folder)], None, lambda _line: None, jobs=1) as (data, _):
+        return findings_of(data)[0]
 
 
 def test_the_differing_line_that_the_message_names_is_the_cause(tmp_path):
@@ -76,8 +76,8 @@ def findings_on(folder, *results):
         "primitive fs ocf:heartbeat:Filesystem params device=/dev/sdb directory=/srv/data fstype=xfs\n"
         "primitive shop ocf:shop:shop\n"
     )
-    with read_incident([str(folder)], None, lambda _line: None, jobs=1) as (incident, _):
-        return {finding.resource: finding for finding in findings_of(incident) if finding.severity == "error"}
+    with read_cluster_data([str(folder)], None, lambda _line: None, jobs=1) as (data, _):
+        return {finding.resource: finding for finding in findings_of(data) if finding.severity == "error"}
 
 
 @pytest.mark.parametrize(
@@ -106,8 +106,8 @@ def on_one_node(folder, lines, **files):
     for name, text in {"syslog": log, **{f"{name}.txt": text for name, text in files.items()}}.items():
         (folder / "red" / name).write_text(text)
     (folder / "description.txt").write_text("Date: Mon Mar  2 11:05:00 UTC 2026\n")
-    with read_incident([str(folder)], None, lambda _line: None, jobs=1) as (incident, _):
-        return findings_of(incident)[0]
+    with read_cluster_data([str(folder)], None, lambda _line: None, jobs=1) as (data, _):
+        return findings_of(data)[0]
 
 
 def result(time, operation, outcome):

@@ -40,6 +40,6 @@ def test_only_the_one_job_before_every_exit_is_blamed(tmp_path, on_node01, on_no
         exits_at_second_20("node02"), on_first=exits_at_second_20("node01"), jobs_txt=timer_runs("node02", on_node02)
     )
     (tmp_path / "node01/jobs.txt").write_text(timer_runs("node01", on_node01))
-    with opened as incident:
-        title = next(finding.title for finding in findings_of(incident) if "node02" in finding.title)
+    with opened as data:
+        title = next(finding.title for finding in findings_of(data) if "node02" in finding.title)
     assert [job for job in on_node02 if job in title] == blamed

@@ -3,7 +3,7 @@
 from ha_report.cluster.nodes.node_differences import differences_of
 from ha_report.diagnosis.engine import findings_of
 from tests.diagnosis.advice.safe_commands import harms_of
-from tests.support.cluster_data import clues, incident_of
+from tests.support.cluster_data import clues, data_of
 
 CONFIGURATION = (
     "node 1: node01\nnode 2: node02\nprimitive books ocf:shop:tally params {}\nproperty stonith-enabled=true\n"
@@ -55,10 +55,10 @@ def examiner(tmp_path):
             (tmp_path / node / "crm_configure.txt").write_text(CONFIGURATION.format(parameters) + others)
             for name, texts in files.items():
                 (tmp_path / node / name).write_text(texts[number])
-        with incident_of(tmp_path) as incident:
-            findings = findings_of(incident)
-            examined.differs = clues(incident, findings[0], "differs")
-            examined.differences = differences_of(incident, findings)
+        with data_of(tmp_path) as data:
+            findings = findings_of(data)
+            examined.differs = clues(data, findings[0], "differs")
+            examined.differences = differences_of(data, findings)
         assert list(harms_of(findings[0])) == []
         return findings[0]
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 from typing import NamedTuple
 
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 
 
 class Case(NamedTuple):
@@ -120,11 +120,11 @@ def cib(place, text="", **values):
     return edit("cib.xml", f"<!--{place}-->", f"{text}\n{rows}<!--{place}-->")
 
 
-def incident_with(folder, *changes):
+def data_with(folder, *changes):
     files = HEALTHY
     for change in changes:
         files = change(files)
     for name, text in files.items():
         (folder / name).parent.mkdir(exist_ok=True, parents=True)
         (folder / name).write_text(text)
-    return read_incident([str(folder)], None, lambda _line: None)
+    return read_cluster_data([str(folder)], None, lambda _line: None)

@@ -14,7 +14,7 @@ from ha_report.results.check_result import CheckLevel, CheckOutcome
 from tests.diagnosis.checks import cases_of_cluster as cluster
 from tests.diagnosis.checks import cases_of_sap as sap
 from tests.diagnosis.checks import cases_of_services as services
-from tests.diagnosis.checks.healthy import add, cib, drop, edit, incident_with
+from tests.diagnosis.checks.healthy import add, cib, data_with, drop, edit
 from tests.support.all_cases import case_parameter
 from tests.support.paths import ROOT
 
@@ -23,29 +23,29 @@ SUBJECT_OF = {check: subject for subject in SUBJECTS for check in checks_in(subj
 
 
 def outcomes(folder, *changes):
-    with incident_with(folder, *changes) as (incident, _):
-        return {result.id: result for result in checks_of(incident)}
+    with data_with(folder, *changes) as (data, _):
+        return {result.id: result for result in checks_of(data)}
 
 
 def risks(folder, *changes):
-    with incident_with(folder, *changes) as (incident, _):
-        return [finding.title for finding in findings_of(incident) if finding.rule == "risky-configuration"]
+    with data_with(folder, *changes) as (data, _):
+        return [finding.title for finding in findings_of(data) if finding.rule == "risky-configuration"]
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.fault)
 def test_a_fault_is_found_with_its_proof_and_its_near_miss_is_not(case, tmp_path):
     check, kind = case.fault.split(".")
-    with incident_with(tmp_path / "fault", *case.changes) as (incident, _):
-        assert {fault.kind for fault in violations_of(incident, SUBJECT_OF[check], check)} == {kind}
-        result = next(results_of(incident, SUBJECT_OF[check], check))
+    with data_with(tmp_path / "fault", *case.changes) as (data, _):
+        assert {fault.kind for fault in violations_of(data, SUBJECT_OF[check], check)} == {kind}
+        result = next(results_of(data, SUBJECT_OF[check], check))
     assert (result.outcome, result.level) == (CheckOutcome.FAILED, CheckLevel(case.level))
     assert case.said in result.sentence
     assert result.proof
     assert result.fix
     texts = check_texts(SUBJECT_OF[check])[check].faults[kind]
     assert [name for name in re.findall(r"\{(\w+)\}", str(texts)) if result.sentence.words.get(name) is None] == []
-    with incident_with(tmp_path / "near", *case.changes, case.near_miss) as (incident, _):
-        assert [vars(fault) for fault in violations_of(incident, SUBJECT_OF[check], check)] == []
+    with data_with(tmp_path / "near", *case.changes, case.near_miss) as (data, _):
+        assert [vars(fault) for fault in violations_of(data, SUBJECT_OF[check], check)] == []
 
 
 def test_each_check_has_texts_with_a_source_and_each_kind_of_fault_has_a_case():
@@ -88,17 +88,17 @@ def test_a_part_of_a_configuration_does_not_prove_that_something_is_missing(tmp_
 
 
 def test_the_worst_comes_first(tmp_path):
-    with incident_with(tmp_path, services.operation("stop", 0, 5), cluster.NO_DELAY, cluster.NO_TWO_NODE) as (
-        incident,
+    with data_with(tmp_path, services.operation("stop", 0, 5), cluster.NO_DELAY, cluster.NO_TWO_NODE) as (
+        data,
         _,
     ):
-        assert [result.id for result in checks_of(incident)[:3]] == ["two-node", "fence-delay", "short-timeouts"]
+        assert [result.id for result in checks_of(data)[:3]] == ["two-node", "fence-delay", "short-timeouts"]
 
 
 def test_the_table_of_durations_has_each_run_once_with_its_share_of_the_timeout(tmp_path):
     twice = [(1, services.EXECD.format("15s"))] * 2
-    with incident_with(tmp_path, services.log(*twice)) as (incident, _):
-        table = measurements.durations_of(incident)
+    with data_with(tmp_path, services.log(*twice)) as (data, _):
+        table = measurements.durations_of(data)
     web = table[table["resource"] == "web"]
     assert list(zip(web["operation"], web["seconds"], web["share"], strict=True)) == [
         ("stop", 15, 0.75),
@@ -162,4 +162,4 @@ def test_the_page_of_checks_is_up_to_date():
     indirect=["case"],
 )
 def test_a_healthy_cluster_from_the_field_will_fail_only_if_its_one_spare_node_is_away(case, said):
-    assert [result.sentence for result in checks_of(case.incident) if result.level == CheckLevel.WILL_FAIL] == said
+    assert [result.sentence for result in checks_of(case.data) if result.level == CheckLevel.WILL_FAIL] == said

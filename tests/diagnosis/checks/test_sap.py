@@ -5,7 +5,7 @@ import pytest
 from ha_report.diagnosis.checks.run import checks_in, results_of
 from ha_report.results.check_result import CheckOutcome
 from tests.diagnosis.checks.cases_of_sap import ENSA1, ENSA2, HANA
-from tests.diagnosis.checks.healthy import drop, incident_with
+from tests.diagnosis.checks.healthy import data_with, drop
 from tests.support.all_cases import each_case
 
 GUIDES = [
@@ -19,27 +19,27 @@ PROFILE = "# Autostart = 0\nAutostart = 1\nRestart_Program_01 = local $(_ENQ) pf
 GLOBAL_INI = "[ha_dr_provider_chk]\nprovider = susChkSrv\n[other]\nprovider = SAPHanaSR\n"
 
 
-def checks_with(incident, outcome):
+def checks_with(data, outcome):
     checks = [(subject, name) for subject in ("hana", "sap_enqueue", "sap_profiles") for name in checks_in(subject)]
-    return [result.id for check in checks for result in results_of(incident, *check) if result.outcome == outcome]
+    return [result.id for check in checks for result in results_of(data, *check) if result.outcome == outcome]
 
 
 @pytest.mark.parametrize("changes", [HANA, ENSA1, ENSA2], ids=["hana", "ensa1", "ensa2"])
 def test_a_cluster_that_follows_the_guides_passes(changes, tmp_path):
-    with incident_with(tmp_path, *changes) as (incident, _):
-        assert checks_with(incident, CheckOutcome.FAILED) + checks_with(incident, CheckOutcome.NOT_MADE) == []
-        assert checks_with(incident, CheckOutcome.PASSED)
+    with data_with(tmp_path, *changes) as (data, _):
+        assert checks_with(data, CheckOutcome.FAILED) + checks_with(data, CheckOutcome.NOT_MADE) == []
+        assert checks_with(data, CheckOutcome.PASSED)
 
 
 @each_case([f"field/audit/{name}" for name in GUIDES])
 def test_a_vendor_s_configuration_is_quiet(case):
-    assert checks_with(case.incident, CheckOutcome.FAILED) == []
-    assert not any(result.level for result in results_of(case.incident, "fence_winner", "fence-race"))
+    assert checks_with(case.data, CheckOutcome.FAILED) == []
+    assert not any(result.level for result in results_of(case.data, "fence_winner", "fence-race"))
 
 
 def test_without_the_settings_their_checks_have_not_passed(tmp_path):
-    with incident_with(tmp_path, *HANA, drop("sap_settings")) as (incident, _):
-        assert checks_with(incident, CheckOutcome.NOT_MADE) == ["hana-hook", "sap-autostart"]
+    with data_with(tmp_path, *HANA, drop("sap_settings")) as (data, _):
+        assert checks_with(data, CheckOutcome.NOT_MADE) == ["hana-hook", "sap-autostart"]
 
 
 def sos_report(cib, path, text):
@@ -66,8 +66,8 @@ def supportconfig(cib, path, text):
     ids=["profile", "global.ini", "backup"],
 )
 def test_the_settings_are_read_in_the_files_of_other_collectors(collector, changes, path, text, failed, tmp_path):
-    with incident_with(tmp_path, *changes, lambda files: collector(files["node01/cib.xml"], path, text)) as (
-        incident,
+    with data_with(tmp_path, *changes, lambda files: collector(files["node01/cib.xml"], path, text)) as (
+        data,
         _,
     ):
-        assert checks_with(incident, CheckOutcome.FAILED) == failed
+        assert checks_with(data, CheckOutcome.FAILED) == failed

@@ -11,15 +11,15 @@ from tests.support.cluster_data import set_date
 CUTS = 3  # of each case
 
 
-def states(incident):
+def states(data):
     """Return the statements on the end of the files that are known to be true or false."""
-    state = service_state(incident)
-    is_calm = any(part.kind == "good" for part in overall_lines(incident, state, is_sure=True))
+    state = service_state(data)
+    is_calm = any(part.kind == "good" for part in overall_lines(data, state, is_sure=True))
     is_down = any(outage.trouble == "down" for outage in state.outages) or any(
         node.is_confirmed_down for node in state.members.down
     )
-    found = {f"{base_name(row.id)} is down": is_down_now(incident, row.id) for row in incident.resources}
-    found |= {f"{node.name} is up": is_node_up(incident, node.name) for node in incident.nodes}
+    found = {f"{base_name(row.id)} is down": is_down_now(data, row.id) for row in data.resources}
+    found |= {f"{node.name} is up": is_node_up(data, node.name) for node in data.nodes}
     found["nothing is down"] = True if is_calm else False if is_down else None
     return {statement: holds for statement, holds in found.items() if holds is not None}
 
@@ -31,18 +31,18 @@ def states_after_cut(case, file, kept_lines):
         path.write_bytes(b"".join(kept_lines))
         set_date(folder)
         with case.read(folder) as cut:
-            if cut.incident is None:
+            if cut.data is None:
                 return {}
-            end_us, new_end_us = case.incident.window_us[1], cut.incident.window_us[1]
+            end_us, new_end_us = case.data.window_us[1], cut.data.window_us[1]
             is_earlier = new_end_us != end_us if end_us else file.is_log
-            return {} if is_earlier and (file.is_log or new_end_us) else states(cut.incident)
+            return {} if is_earlier and (file.is_log or new_end_us) else states(cut.data)
 
 
 def reversed_by_cuts(case):
     """Yield each statement that a cut reverses, with the place of the cut."""
-    chance, before = random.Random(case.name), states(case.incident)  # noqa: S311 - no secret
+    chance, before = random.Random(case.name), states(case.data)  # noqa: S311 - no secret
     files = [
-        file for file in case.incident.inputs if file.format and file.lines > 1 and (case.folder / file.path).is_file()
+        file for file in case.data.inputs if file.format and file.lines > 1 and (case.folder / file.path).is_file()
     ]
     for file in chance.choices(files, k=CUTS) if files and before else ():
         lines = (case.folder / file.path).read_bytes().splitlines(keepends=True)

@@ -30,77 +30,77 @@ LINK_REPAIRS = {
 }
 
 
-def recovery_of(incident):
+def recovery_of(data):
     """Return the files of the recovery by their names; none if the case has no time or no node to which they can refer."""
-    times_us = [incident.window_us[1] or 0, *(failure.time_us or 0 for failure in failures(incident))]
-    times_us += [event.time_us or 0 for snapshot in incident.snapshots for event in snapshot.fencings]
-    nodes = list(dict.fromkeys((*cluster_nodes(incident), *(fencing.node for fencing in fencings(incident)))))
-    if not max(times_us) or not nodes or any(None in (each.time_us, each.node) for each in failures(incident)):
+    times_us = [data.window_us[1] or 0, *(failure.time_us or 0 for failure in failures(data))]
+    times_us += [event.time_us or 0 for snapshot in data.snapshots for event in snapshot.fencings]
+    nodes = list(dict.fromkeys((*cluster_nodes(data), *(fencing.node for fencing in fencings(data)))))
+    if not max(times_us) or not nodes or any(None in (each.time_us, each.node) for each in failures(data)):
         return {}
-    begin = datetime.fromtimestamp(max(times_us) // 1_000_000, incident.zone) + PAUSE
+    begin = datetime.fromtimestamp(max(times_us) // 1_000_000, data.zone) + PAUSE
     clock = (begin + STEP * number for number in count())
-    places = _places(incident, nodes)
-    restarts = (line for name in places for line in _restart(incident, name, places, nodes))
-    lines = (*dict.fromkeys(_repaired_links(incident)), *_joins(incident, nodes), *_answered_pings(incident), *restarts)
+    places = _places(data, nodes)
+    restarts = (line for name in places for line in _restart(data, name, places, nodes))
+    lines = (*dict.fromkeys(_repaired_links(data)), *_joins(data, nodes), *_answered_pings(data), *restarts)
     log = "".join(f"{next(clock).isoformat()} {node} {program}[77]: {text}\n" for node, program, text in lines)
     return {
         "recovery.log": log,
-        "recovered.xml": _status(incident, nodes, places, next(clock) + timedelta(minutes=1)),
-        **_drbd_statuses(incident),
+        "recovered.xml": _status(data, nodes, places, next(clock) + timedelta(minutes=1)),
+        **_drbd_statuses(data),
     }
 
 
-def _drbd_statuses(incident):
+def _drbd_statuses(data):
     """Return a healthy replacement for each gathered status of DRBD: it has no time, so no later file supersedes it."""
     return {
         connection.source.file: DRBD_CONNECTED.format(device=connection.device)
-        for _, connection in drbd_connections(incident)
-        if connection.source.file in incident.gathered
+        for _, connection in drbd_connections(data)
+        if connection.source.file in data.gathered
     }
 
 
-def _places(incident, nodes):
+def _places(data, nodes):
     """Return the role of each resource on each node that is to run it."""
-    history, places = history_of(incident), {}
-    names = {*history.periods, *(base_name(row.id) for row in incident.resources)}
+    history, places = history_of(data), {}
+    names = {*history.periods, *(base_name(row.id) for row in data.resources)}
     for name in sorted(names):
         roles = {period.role for periods in history.periods.get(name, {}).values() for period in periods}
-        is_clone = name in multi_node_resources(incident)
+        is_clone = name in multi_node_resources(data)
         places[name] = dict.fromkeys(nodes if is_clone else nodes[:1], "Started")
         if roles & {*PROMOTED, *UNPROMOTED}:
             places[name] = dict.fromkeys(nodes, "Unpromoted") | {nodes[0]: "Promoted"}
     return places
 
 
-def _repaired_links(incident):
+def _repaired_links(data):
     """Yield that each broken link is up.  A status cannot show that: one link of several keeps the nodes together."""
-    for event in events_of(incident, "link-state"):
+    for event in events_of(data, "link-state"):
         for down, up in LINK_REPAIRS.items():
             if event.writer and (found := re.search(down, event.text)):
                 yield event.writer, event.program, found.expand(up)
 
 
-def _answered_pings(incident):
-    for loss in facts_of(incident, FactKind.PING_LOST):
+def _answered_pings(data):
+    for loss in facts_of(data, FactKind.PING_LOST):
         if loss.lasts:
             yield loss.node, "pacemaker-attrd", f"notice: Setting {loss.detail}[{loss.node}]: 0 -> 1000"
 
 
-def _joins(incident, nodes):
+def _joins(data, nodes):
     for node in nodes:
-        if not is_node_up(incident, node):
+        if not is_node_up(data, node):
             yield from ((node, program, text) for program, text in JOIN)
             yield from ((other, "pacemaker-controld", f"notice: Node {node} state is now member") for other in nodes)
 
 
-def _restart(incident, name, places, nodes):
+def _restart(data, name, places, nodes):
     """Yield the lines of a resource: it is stopped, cleaned up, tried on each node where it failed, and started."""
 
     def done(operation, node):
         return node, "pacemaker-controld", f"notice: Result of {operation} operation for {name} on {node}: ok"
 
     yield from (done("stop", node) for node in nodes)
-    for failure in (each for each in failures(incident) if each.resource == name):
+    for failure in (each for each in failures(data) if each.resource == name):
         attribute = f"fail-count-{name}#{failure.operation}_0[{failure.node}]"
         yield failure.node, "pacemaker-attrd", f"notice: Setting {attribute}: 1 -> (unset)"
         yield from (done("start", failure.node), done("stop", failure.node))
@@ -108,13 +108,13 @@ def _restart(incident, name, places, nodes):
     yield from (done("promote", node) for node, role in places[name].items() if role == "Promoted")
 
 
-def _status(incident, nodes, places, time):
+def _status(data, nodes, places, time):
     members = "".join(
         f'<node name={quoteattr(node)} id="{number}" online="true" type="member"/>\n'
         for number, node in enumerate(nodes, 1)
     )
     resources = "".join(
-        f"<resource id={quoteattr(name)} resource_agent={quoteattr(agent_of(incident, name) or '')} role={quoteattr(role)}"
+        f"<resource id={quoteattr(name)} resource_agent={quoteattr(agent_of(data, name) or '')} role={quoteattr(role)}"
         f' active="true" managed="true" failed="false" nodes_running_on="1"><node name={quoteattr(node)}/></resource>\n'
         for name, roles in places.items()
         for node, role in roles.items()

@@ -23,9 +23,9 @@ NODES = "again always because both every here most never same since still than".
 MADE_UP = re.compile(r"[a-z]+_\w+|node0\d")
 
 
-def new_names(incident):
+def new_names(data):
     """Return a new name for each node and resource whose name can be replaced."""
-    history, names = history_of(incident), {}
+    history, names = history_of(data), {}
     for old, new in ((history.periods, RESOURCES), (history.nodes, NODES)):
         names |= zip(sorted(filter(MADE_UP.fullmatch, old)), new, strict=False)
     return names
@@ -34,7 +34,7 @@ def new_names(incident):
 def conclusions(diagnosed, names=None):
     """Return what is concluded, with `names` replaced, and whether the first finding is the headline."""
     rows = [(*row[:4], *(renamed(name, names or {}) for name in row[4:])) for row in diagnosed.conclusions]
-    verdict = base_summary(diagnosed.incident, diagnosed.findings, version="0").verdict
+    verdict = base_summary(diagnosed.data, diagnosed.findings, version="0").verdict
     return [*rows, f"a finding is the headline: {verdict.finding is not None}"]
 
 
@@ -68,12 +68,12 @@ def reworded(filled):
 def changed_by_wording(case):
     before = conclusions(case)
     with mock.patch.object(translation, "filled", reworded(translation.filled)):
-        uncached = replace(case.incident)
+        uncached = replace(case.data)
         return differences(before, conclusions(Diagnosed(case.folder, uncached)))
 
 
 def changed_by_names(case):
-    if not (names := new_names(case.incident)):
+    if not (names := new_names(case.data)):
         return []
     if case.name in LAB_BUNDLES and set(names.values()) <= set(NODES):
         return []  # the test of its anonymised copy renames the nodes

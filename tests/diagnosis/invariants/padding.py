@@ -42,19 +42,19 @@ class Setting(NamedTuple):
     length: int
 
 
-def setting_of(incident, findings, length):
-    times = [each.time for each in (*incident.failed_operations, *findings) if each.time]
-    if incident.window_us[0] is not None:
-        times.append(datetime.fromtimestamp(incident.window_us[0] // 1_000_000, timezone.utc))
-    is_dated = times and all(each.time for each in incident.failed_operations)
-    is_dated = is_dated and all(event.time_us is not None for event in incident.event_rows)
+def setting_of(data, findings, length):
+    times = [each.time for each in (*data.failed_operations, *findings) if each.time]
+    if data.window_us[0] is not None:
+        times.append(datetime.fromtimestamp(data.window_us[0] // 1_000_000, timezone.utc))
+    is_dated = times and all(each.time for each in data.failed_operations)
+    is_dated = is_dated and all(event.time_us is not None for event in data.event_rows)
     hosts = [
-        *(event.writer for event in incident.event_rows),
-        *(entry.node for entry in incident.inputs),
-        *(node.name for node in incident.nodes if node.state == "online"),
+        *(event.writer for event in data.event_rows),
+        *(entry.node for entry in data.inputs),
+        *(node.name for node in data.nodes if node.state == "online"),
         *(finding.node for finding in findings),
     ]
-    end = (min(times, default=UNDATED) - DISTANCE).astimezone(incident.zone)
+    end = (min(times, default=UNDATED) - DISTANCE).astimezone(data.zone)
     return Setting(end, next(filter(None, hosts), "localhost"), ALL_MESSAGES if is_dated else CALM_MESSAGES, length)
 
 

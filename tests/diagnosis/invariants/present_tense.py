@@ -20,9 +20,9 @@ STOPS_OR_CLEANS_UP = re.compile(
 HEALTHY = (FactKind.RAN, FactKind.PROMOTED, FactKind.MEMBER, FactKind.DC)
 
 
-def lasting_troubles(incident, finding):
+def lasting_troubles(data, finding):
     """Yield the troubles that a finding tells and that have not ended, and the commands that stop, fence or clean up."""
-    facts = (fact_with_id(incident, fact_id) for part in finding.parts for fact_id in part.facts)
+    facts = (fact_with_id(data, fact_id) for part in finding.parts for fact_id in part.facts)
     # A recovery does not change the configuration.
     troubles = (
         fact for fact in facts if fact.kind not in HEALTHY and fact.how not in ("constraint", "disabled", "removed")
@@ -34,7 +34,7 @@ def lasting_troubles(incident, finding):
 
 def lasting_after_recovery(case):
     """Yield what is still reported as a current trouble after a recovery is appended to the case."""
-    files = recovery_of(case.incident)
+    files = recovery_of(case.data)
     if not files:
         return
     with case.copy() as folder:
@@ -44,17 +44,17 @@ def lasting_after_recovery(case):
         with case.read(folder) as healed:
             for finding in healed.findings:
                 if not finding.claim.is_about_future:
-                    yield from (f"{finding.rule}: {text}" for text in lasting_troubles(healed.incident, finding))
-            yield from (f"{name} is down" for name in down_resources(healed.incident))
+                    yield from (f"{finding.rule}: {text}" for text in lasting_troubles(healed.data, finding))
+            yield from (f"{name} is down" for name in down_resources(healed.data))
 
 
-def contradictions(incident, report):
+def contradictions(data, report):
     """Yield the lasting facts of which the history has the opposite."""
     is_false = {
-        FactKind.DOWN: lambda fact: is_down_now(incident, fact.resource) is False,
-        FactKind.RAN: lambda fact: fact.node in resource_location(incident, fact.resource).stopped,
-        FactKind.ABSENT: lambda fact: fact.how != "cut off" and is_node_up(incident, fact.node),
-        FactKind.MEMBER: lambda fact: is_node_up(incident, fact.node) is False,
+        FactKind.DOWN: lambda fact: is_down_now(data, fact.resource) is False,
+        FactKind.RAN: lambda fact: fact.node in resource_location(data, fact.resource).stopped,
+        FactKind.ABSENT: lambda fact: fact.how != "cut off" and is_node_up(data, fact.node),
+        FactKind.MEMBER: lambda fact: is_node_up(data, fact.node) is False,
     }
     yield from (
         text for fact, text in report.facts if fact.lasts and fact.kind in is_false and is_false[fact.kind](fact)
@@ -63,6 +63,6 @@ def contradictions(incident, report):
 
 def disagreeing_outputs(case):
     """Yield where the outputs contradict each other or the history, or have a sentence that names no fact."""
-    yield from disagreements(case.incident, case.report)
-    yield from contradictions(case.incident, case.report)
+    yield from disagreements(case.data, case.report)
+    yield from contradictions(case.data, case.report)
     yield from without_facts(case.report)

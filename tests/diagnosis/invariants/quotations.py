@@ -28,7 +28,7 @@ def quotations_in(title):
 
 
 def misquotations(case):
-    for finding in with_evidence(case.incident, case.findings):
+    for finding in with_evidence(case.data, case.findings):
         quotations = [(part.words, part.proof) for part in finding.parts if part.words]
         quotations += [(line.text, [line]) for line in finding.evidence]
         cited = {*finding.evidence, *(line for part in finding.parts for line in part.proof)}
@@ -38,5 +38,5 @@ def misquotations(case):
             quotations += [(clue.text, clue.proof) for clue in clues if clue.program]
         for words, lines in quotations:
             sources = sorted(Source(line.file, line.line) for line in lines)
-            if not stands_in(words, " ".join(case.incident.quotes.evidence(source).text for source in sources)):
+            if not stands_in(words, " ".join(case.data.quotes.evidence(source).text for source in sources)):
                 yield f"{finding.rule}: {words!r} is not in {sources}"

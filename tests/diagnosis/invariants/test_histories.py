@@ -11,7 +11,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.history.degraded_and_flapping import flapping_services
 from ha_report.incidents.all_incidents import disruptions_of
 from ha_report.incidents.their_findings import findings_by_number
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.reporting import report_on
 from ha_report.times import SECOND, microseconds
 from reports.write_report import write_report
@@ -46,14 +46,14 @@ def bundle_of(folder, crashes, health=timedelta(minutes=1)):
 
 
 def read(folder, window=ALL_TIMES):
-    return read_incident([str(folder)], timezone.utc, lambda _line: None, window, jobs=1)
+    return read_cluster_data([str(folder)], timezone.utc, lambda _line: None, window, jobs=1)
 
 
 def told_of(folder, window=ALL_TIMES):
     """Return the cause and the downtime of each incident, by its period."""
-    with read(folder, window) as (incident, _):
-        by_number, told = findings_by_number(incident, findings_of(incident)), {}
-        for each in disruptions_of(incident):
+    with read(folder, window) as (data, _):
+        by_number, told = findings_by_number(data, findings_of(data)), {}
+        for each in disruptions_of(data):
             first = by_number[each.number][0]
             told[each.span] = first.title, first.rule, first.time, each.downtimes
         return told
@@ -79,23 +79,23 @@ def test_an_incident_is_the_same_alone_and_in_a_history(tmp_path, seed):
 @pytest.mark.parametrize(("errors", "count"), [(ERRORS[:3], 3), (ERRORS[:1] * 3, 1)])
 def test_only_the_same_cause_again_is_flapping(tmp_path, errors, count):
     crashes = [(NIGHT + timedelta(minutes=3 * number), error) for number, error in enumerate(errors)]
-    with read(bundle_of(tmp_path, crashes)) as (incident, _):
-        assert len(disruptions_of(incident)) == count
-        assert bool(flapping_services(incident)) == (count == 1)
+    with read(bundle_of(tmp_path, crashes)) as (data, _):
+        assert len(disruptions_of(data)) == count
+        assert bool(flapping_services(data)) == (count == 1)
 
 
 def test_a_chosen_incident_amid_many_equal_ones_is_investigated(tmp_path):
     crashes = [(NIGHT + timedelta(hours=3 * number), ERRORS[0]) for number in range(9)]
-    with read(bundle_of(tmp_path, crashes)) as (incident, _):
-        finding = findings_by_number(incident, findings_of(incident, disruptions_of(incident)[4]))[5][0]
+    with read(bundle_of(tmp_path, crashes)) as (data, _):
+        finding = findings_by_number(data, findings_of(data, disruptions_of(data)[4]))[5][0]
     assert ERRORS[0] in finding.title
     assert finding.time.replace(microsecond=0) == crashes[4][0]
 
 
 def test_each_tab_of_a_recurring_fault_has_its_own_lines(tmp_path):
     crashes = [(NIGHT + timedelta(hours=3 * number), ERRORS[0]) for number in range(3)]
-    with read(bundle_of(tmp_path / "in", crashes)) as (incident, _):
-        contents = report_on(incident)
+    with read(bundle_of(tmp_path / "in", crashes)) as (data, _):
+        contents = report_on(data)
         write_report(contents, tmp_path / "out")
     said = [tab.verdict.finding.observed.said[0] for tab in contents.report.tabs]
     assert [clue.time for clue in said] == [time for time, _ in crashes[:2]]
@@ -114,8 +114,8 @@ def test_a_window_that_cuts_through_a_recorded_incident_does_not_change_it(tmp_p
 def test_a_report_leaves_out_what_is_outside_its_window(tmp_path):
     crashes = [(NIGHT + timedelta(hours=number), error) for number, error in enumerate(ERRORS[:3])]
     window = Window(*(microseconds(NIGHT + timedelta(minutes=minutes)) for minutes in (30, 90)))
-    with read(bundle_of(tmp_path, crashes), window) as (incident, _):
-        report = report_on(incident).report
+    with read(bundle_of(tmp_path, crashes), window) as (data, _):
+        report = report_on(data).report
     assert ERRORS[1] in report.verdict.finding.title
     assert (len(report.failed_operations), len(report.downtime)) == (1, 1)
     assert [fact.kind.value for fact, _ in report.facts].count("failed") == 1

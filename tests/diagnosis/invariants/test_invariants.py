@@ -68,9 +68,9 @@ def surprises(name, case):
 @each_case(NAMES)
 def test_the_invariants_hold(case, pytestconfig):
     if f"read {case.name}" in KNOWN:
-        assert case.incident is None, "it can be read now; take it off known_violations.txt"
+        assert case.data is None, "it can be read now; take it off known_violations.txt"
         pytest.xfail("nothing in it can be read")
-    assert case.incident, "nothing in it can be read"
+    assert case.data, "nothing in it can be read"
     names = pytestconfig.getoption("invariant") or INVARIANTS
     if lines := [line for name in names for line in surprises(name, case)]:
         pytest.fail("\n".join(lines), pytrace=False)
@@ -81,8 +81,8 @@ def test_the_invariants_hold(case, pytestconfig):
 @each_case(["rules/ipaddr2-no-route/positive"])
 def test_an_ordinary_case_is_subject_to_all_invariants(case):
     assert all(invariant.applies_to(case) for invariant in INVARIANTS.values())
-    assert recovery_of(case.incident)
-    assert new_names(case.incident)
+    assert recovery_of(case.data)
+    assert new_names(case.data)
 
 
 def test_each_known_violation_names_an_invariant_and_a_case():
@@ -102,6 +102,6 @@ def test_a_resource_named_cluster_has_the_same_headline(field):
 @each_case(["rules/ipaddr2-no-route/positive"])
 def test_an_invented_quotation_in_a_title_is_noticed(case):
     title = Phrase("{program} logged: {words}", program="ip", words="the moon has set")
-    forged = SimpleNamespace(incident=case.incident, findings=[case.findings[0]._replace(title=title)])
+    forged = SimpleNamespace(data=case.data, findings=[case.findings[0]._replace(title=title)])
     [violation] = misquotations(forged)
     assert "the moon has set" in violation

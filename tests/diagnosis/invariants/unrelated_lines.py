@@ -30,7 +30,7 @@ def length_for(padding, name):
 
 def is_lone_error(case):
     """Say whether the case has neither a trouble nor anything of a cluster."""
-    has_cluster = case.incident.event_rows or case.incident.snapshots or case.incident.facts
+    has_cluster = case.data.event_rows or case.data.snapshots or case.data.facts
     return not has_cluster and all(finding.rule == ONLY_QUOTES for finding in case.findings)
 
 
@@ -56,7 +56,7 @@ def findings_with(paddings, case):
         is_padded = False
         for padding in paddings:
             chance = random.Random(case.name)  # noqa: S311 - no secret
-            setting = setting_of(case.incident, case.findings, length_for(padding, case.name))
+            setting = setting_of(case.data, case.findings, length_for(padding, case.name))
             is_padded |= PADDINGS[padding](folder, setting, chance)
         if not is_padded:
             return case.findings

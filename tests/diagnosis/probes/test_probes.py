@@ -9,7 +9,7 @@ from ha_report.diagnosis.probes.addresses import probe_address, probe_route
 from ha_report.diagnosis.probes.can_start import inquiry_into
 from ha_report.diagnosis.probes.software import probe_unit
 from tests.diagnosis.causes.two_nodes import ADDRESSES, CONFIGURATION, LINK, failed_start
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 FILES = {
     "messages": failed_start("node02", "no"),
@@ -32,8 +32,8 @@ def test_a_probe_answers_only_for_a_node_whose_files_were_gathered(tmp_path, pro
     (tmp_path / "node02").mkdir()
     for name, text in FILES.items():
         (tmp_path / "node02" / name).write_text(text)
-    with incident_of(tmp_path) as incident:
-        gathered, other = (inquiry_into(incident, "books", node) for node in ("node02", "node01"))
+    with data_of(tmp_path) as data:
+        gathered, other = (inquiry_into(data, "books", node) for node in ("node02", "node01"))
         assert probe(gathered, sound).state is ProbeState.SOUND
         assert probe(gathered, broken).fault.culprit == str(broken)
         assert probe(other, broken).state is ProbeState.UNKNOWN

@@ -201,8 +201,8 @@ def test_a_stop_times_out_because_systemd_waits_longer_than_the_cluster(bundle, 
     ],
 )
 def test_an_error_that_no_probe_knows_is_shown_and_changes_no_node(bundle, setting, said, end):
-    with bundle(failed_start(said, end), own=setting) as incident:
-        finding = with_evidence(incident, findings_of(incident))[0]
+    with bundle(failed_start(said, end), own=setting) as data:
+        finding = with_evidence(data, findings_of(data))[0]
     assert finding.basis is not Basis.CONFIRMED
     assert any(said in clue.proof[0].text for clue in finding.observed.said)
     assert not any(map(changes_node, finding.remedy))

@@ -230,24 +230,24 @@ def test_a_disk_error_is_followed_through_the_tree_of_lsblk(bundle, disk, is_bel
 
 def test_two_nodes_with_two_causes_get_two_findings(bundle):
     other = failed_start(EXITED.format("1/FAILURE"), node="node01")
-    with bundle(failed_start(*SETTINGS["sandbox"][1]), "ProtectSystem=strict", on_first=other) as incident:
-        (title,) = (finding.title for finding in findings_of(incident) if "ProtectSystem" in finding.title)
+    with bundle(failed_start(*SETTINGS["sandbox"][1]), "ProtectSystem=strict", on_first=other) as data:
+        (title,) = (finding.title for finding in findings_of(data) if "ProtectSystem" in finding.title)
     assert "node01" not in title
 
 
 @pytest.mark.parametrize("end", [EXITED.format("1/FAILURE"), "systemd[1]: Stopped Cluster Controlled books."])
 def test_a_unit_is_down_from_when_systemd_saw_it_end(bundle, end):
     log = result(10, "start", "ok") + line(12, end) + result(50, "monitor", "not running")
-    with bundle(log.replace("not running", "not running | call=9 key=books_monitor_40000 rc=7")) as incident:
-        assert utc(run_intervals_of(incident, "books")[-1].end_us).second == 12
+    with bundle(log.replace("not running", "not running | call=9 key=books_monitor_40000 rc=7")) as data:
+        assert utc(run_intervals_of(data, "books")[-1].end_us).second == 12
 
 
 @pytest.mark.parametrize(
     ("setting", "fails"), [("EnvironmentFile=/etc/books.env", True), ("EnvironmentFile=-/etc/books.env", False)]
 )
 def test_a_start_is_predicted_to_fail_without_a_file_that_is_not_optional(bundle, setting, fails):
-    with bundle(result(10, "probe", "not running"), setting, paths_txt=paths("/etc/books.env")) as incident:
-        faults = [(fault.culprit, fault.rc) for fault in start_faults(incident, "books", "node02")]
+    with bundle(result(10, "probe", "not running"), setting, paths_txt=paths("/etc/books.env")) as data:
+        faults = [(fault.culprit, fault.rc) for fault in start_faults(data, "books", "node02")]
     assert faults == [("/etc/books.env", OcfRc.UNKNOWN_ERROR)] * fails
 
 

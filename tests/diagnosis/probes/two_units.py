@@ -2,7 +2,7 @@
 
 from ha_report.diagnosis.engine import findings_of
 from tests.diagnosis.advice.safe_commands import harms_of
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 
 CONFIGURATION = """node 1: node01
 node 2: node02
@@ -54,14 +54,14 @@ def opener(tmp_path):
             (tmp_path / node).mkdir()
             for name, text in {"crm_configure.txt": CONFIGURATION, **of_node}.items():
                 (tmp_path / node / name).write_text(text)
-        return incident_of(tmp_path)
+        return data_of(tmp_path)
 
     return opened
 
 
 def first_of(opened):
-    with opened as incident:
-        finding = findings_of(incident)[0]
+    with opened as data:
+        finding = findings_of(data)[0]
     assert list(harms_of(finding)) == []
     return finding
 

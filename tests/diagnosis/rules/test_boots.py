@@ -12,7 +12,7 @@ from ha_report.history.periods import history_of
 from ha_report.history.reboot_causes import ShutdownKind, boot_ends
 from ha_report.incidents.story.build_story import fact_steps
 from ha_report.wording.phrases import format_time
-from tests.support.cluster_data import incident_of, set_date
+from tests.support.cluster_data import data_of, set_date
 
 RUNNING = """\
 02:00:00 pacemaker-controld[95]: notice: Result of start operation for web on node02: ok
@@ -48,7 +48,7 @@ DUMP = "# ha-report: crash\n# written at {}\n[ 86.1] RIP: 0010:demo_poll+0x2a/0x
 def read(tmp_path, request):
     """Give a function that makes an incident of the journals of node02 and its peer, and of other files of node02."""
 
-    def incident(own, peer=PEER + LOST, **files):
+    def data(own, peer=PEER + LOST, **files):
         for node, text in (("node02", own), ("node01", peer)):
             (tmp_path / node).mkdir()
             lines = (f"2026-11-23T{line[:8]}+0000 {node}{line[8:]}\n" for line in text.splitlines())
@@ -56,43 +56,43 @@ def read(tmp_path, request):
         for name, text in files.items():
             (tmp_path / "node02" / f"{name}.txt").write_text(text)
         set_date(tmp_path)
-        reading = incident_of(tmp_path)
+        reading = data_of(tmp_path)
         request.addfinalizer(lambda: reading.__exit__(None, None, None))
         return reading.__enter__()
 
-    return incident
+    return data
 
 
-def ending(incident):
-    (end,) = boot_ends(incident).values()
+def ending(data):
+    (end,) = boot_ends(data).values()
     return end
 
 
-def titles(incident, rule):
-    return [finding.title for finding in findings_of(incident) if finding.rule == rule]
+def titles(data, rule):
+    return [finding.title for finding in findings_of(data) if finding.rule == rule]
 
 
 def test_a_node_whose_log_ends_before_its_loss_was_dead_before_the_fencing(read):
-    incident = read(RUNNING + BOOT)
-    first = findings_of(incident)[0]
-    assert ending(incident).how is ShutdownKind.ABRUPT
+    data = read(RUNNING + BOOT)
+    first = findings_of(data)[0]
+    assert ending(data).how is ShutdownKind.ABRUPT
     assert "between 02:01:20 and 02:01:37" in first.title
     assert "The fencing is not the cause" in first.cause
     assert not any("responds" in step for step in first.remedy)
 
 
 def test_a_node_that_logged_on_after_its_loss_ended_by_the_fencing(read):
-    incident = read(RUNNING + "02:02:40 chronyd[70]: Source 192.0.2.1 offline\n" + BOOT)
-    assert ending(incident).how is ShutdownKind.FENCING
-    assert not any("The fencing is not the cause" in finding.cause for finding in findings_of(incident))
+    data = read(RUNNING + "02:02:40 chronyd[70]: Source 192.0.2.1 offline\n" + BOOT)
+    assert ending(data).how is ShutdownKind.FENCING
+    assert not any("The fencing is not the cause" in finding.cause for finding in findings_of(data))
 
 
 def test_a_node_that_booted_is_up_outside_the_cluster_even_if_the_fencing_is_reported_later(read):
-    incident = read(RUNNING + BOOT)
-    assert history_of(incident).nodes["node02"][-1].state == Membership.BOOTED
-    assert is_node_up(incident, "node02") is False
+    data = read(RUNNING + BOOT)
+    assert history_of(data).nodes["node02"][-1].state == Membership.BOOTED
+    assert is_node_up(data, "node02") is False
     assert "node02 went silent between 02:01:20 and 02:01:37 without a shutdown" in [
-        step.sentence for step in fact_steps(incident)
+        step.sentence for step in fact_steps(data)
     ]
 
 
@@ -164,14 +164,14 @@ def test_a_reboot_names_who_asked_for_it(read, line, who):
     ],
 )
 def test_the_units_tell_why_a_node_stays_outside(read, states, reason):
-    incident = read(RUNNING + SHUTDOWN + BOOT, PEER + LEFT, unit_files=UNITS.format(*states))
-    assert titles(incident, "node-outside") == [f"node02 is up but outside the cluster: {reason}"]
+    data = read(RUNNING + SHUTDOWN + BOOT, PEER + LEFT, unit_files=UNITS.format(*states))
+    assert titles(data, "node-outside") == [f"node02 is up but outside the cluster: {reason}"]
 
 
 def test_a_node_on_which_pacemaker_was_started_by_hand_is_not_outside(read):
     started = "02:09:10 pacemakerd[57]: notice: Starting Pacemaker 2.1.5\n"
-    incident = read(RUNNING + BOOT + started, unit_files=UNITS.format("disabled", "disabled"))
-    assert titles(incident, "node-outside") == []
+    data = read(RUNNING + BOOT + started, unit_files=UNITS.format("disabled", "disabled"))
+    assert titles(data, "node-outside") == []
 
 
 def test_the_list_of_boots_shows_the_boot_of_a_machine_without_a_kernel_log(read):
@@ -180,8 +180,8 @@ def test_the_list_of_boots_shows_the_boot_of_a_machine_without_a_kernel_log(read
         f"-1 {'b' * 32} Mon 2026-11-16 01:00:00 UTC Mon 2026-11-23 02:01:20 UTC\n"
         f" 0 {'c' * 32} Mon 2026-11-23 02:03:00 UTC Mon 2026-11-23 02:09:00 UTC\n"
     )
-    incident = read(RUNNING + "02:03:00 systemd-journald[24]: Journal started\n", boots=listed)
-    assert ending(incident).how is ShutdownKind.ABRUPT
+    data = read(RUNNING + "02:03:00 systemd-journald[24]: Journal started\n", boots=listed)
+    assert ending(data).how is ShutdownKind.ABRUPT
 
 
 def test_a_boot_without_the_lines_before_it_is_not_called_a_crash(read):
@@ -209,8 +209,8 @@ def test_a_restart_of_attrd_is_no_loss_of_its_node(read):
 def test_the_shutdown_that_corosync_announces_is_that_of_the_node_which_it_names(read):
     announced = "02:01:36 corosync[80]:   [CFG   ] Node 2 was shut down by sysadmin\n"
     crashed = "02:02:30 pacemaker-controld[95]: notice: Node node01 state is now lost\n"
-    incident = read(RUNNING + crashed, PEER + announced + LEFT.rstrip() + " | nodeid=2 previous=member\n")
-    kinds = {each.node: each.kind for each in departures(incident)}
+    data = read(RUNNING + crashed, PEER + announced + LEFT.rstrip() + " | nodeid=2 previous=member\n")
+    kinds = {each.node: each.kind for each in departures(data)}
     assert kinds["node02"] == "shutdown"
     assert kinds["node01"] != "shutdown"
 
@@ -229,8 +229,8 @@ def test_the_age_of_a_watcher_that_answered_unhealthy_is_no_silence(read):
 
 
 def test_what_ran_on_a_machine_that_nobody_saw_go_down_stopped_when_its_log_ended(read):
-    incident = read(RUNNING + BOOT, "")
-    stopped = history_of(incident).last("web")["node02"]
+    data = read(RUNNING + BOOT, "")
+    stopped = history_of(data).last("web")["node02"]
     assert (stopped.state.value, format_time(stopped.begin_us)) == ("stopped", "02:01:21")
 
 
@@ -246,8 +246,8 @@ LOST_AGAIN = LOST.replace("02:01:", "02:20:").replace("02:03:", "02:21:")
 
 
 def test_the_cause_of_one_reset_is_not_given_for_the_next(read):
-    incident = read(RUNNING + NO_DISK + RESET + BOOT + AGAIN, PEER + LOST + BACK + LOST_AGAIN)
-    last, first = (finding for finding in findings_of(incident) if finding.rule == "node-lost")
+    data = read(RUNNING + NO_DISK + RESET + BOOT + AGAIN, PEER + LOST + BACK + LOST_AGAIN)
+    last, first = (finding for finding in findings_of(data) if finding.rule == "node-lost")
     assert "02:20:37" in last.title
     assert "sbd" not in last.title + last.cause
     assert "lost its disk" in first.title
@@ -256,10 +256,8 @@ def test_the_cause_of_one_reset_is_not_given_for_the_next(read):
 
 def test_a_stop_of_the_cluster_names_who_asked_for_it(read):
     sudo = "02:01:30 sudo[9]:    alice : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/sbin/pcs cluster stop\n"
-    incident = read(RUNNING + sudo + SHUTDOWN.split("\n", 1)[1], PEER + LEFT)
-    assert titles(incident, "node-shutdown") == [
-        "node02 left the cluster cleanly at 02:01:36: alice ran pcs cluster stop"
-    ]
+    data = read(RUNNING + sudo + SHUTDOWN.split("\n", 1)[1], PEER + LEFT)
+    assert titles(data, "node-shutdown") == ["node02 left the cluster cleanly at 02:01:36: alice ran pcs cluster stop"]
 
 
 def test_a_job_that_was_running_is_named_but_not_blamed_for_a_reboot(read):

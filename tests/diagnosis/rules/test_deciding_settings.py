@@ -5,7 +5,7 @@ from itertools import pairwise
 import pytest
 
 from tests.diagnosis.rules.stall_lines import FENCED, LOST, NOT_SCHEDULED
-from tests.support.cluster_data import DATA, copied, diagnosed, incident_of
+from tests.support.cluster_data import DATA, copied, data_of, diagnosed
 
 COROSYNC = "totem {{\n  version: 2\n  token: {}\n}}\nquorum {{\n  provider: corosync_votequorum\n}}\n"
 SAME_MEMBERS = (
@@ -90,8 +90,8 @@ def test_the_output_of_an_operation_is_said_to_be_of_it(first):
 def test_the_version_of_corosync_on_a_terminal_is_not_that_of_pacemaker(tmp_path):
     line = "notice  [MAIN  ] Corosync Cluster Engine ('2.4.1'): started and ready to provide service.\n"
     (tmp_path / "output.txt").write_text(line)
-    with incident_of(tmp_path) as incident:
-        assert incident.cluster.versions == {"corosync": "2.4.1"}
+    with data_of(tmp_path) as data:
+        assert data.cluster.versions == {"corosync": "2.4.1"}
 
 
 @pytest.mark.parametrize(

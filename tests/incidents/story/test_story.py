@@ -3,13 +3,13 @@
 from ha_report.cluster.model.core import Source
 from ha_report.incidents.story.build_story import fact_steps
 from reports.text.language import language_of
-from tests.reports.incidents import BEGIN, FAILED_START, agent, event, incident, result
-from tests.support.cluster_data import DATA, copied, incident_of
+from tests.reports.incidents import BEGIN, FAILED_START, agent, data, event, result
+from tests.support.cluster_data import DATA, copied, data_of
 
 
 def sentences(case, language="en"):
-    with copied(DATA / case) as folder, incident_of(folder) as incident:
-        return [language_of(language).text(step.sentence) for step in fact_steps(incident)]
+    with copied(DATA / case) as folder, data_of(folder) as data:
+        return [language_of(language).text(step.sentence) for step in fact_steps(data)]
 
 
 def in_order(wanted, story):
@@ -54,14 +54,14 @@ def test_the_same_is_told_in_japanese():
 
 
 def test_steps_are_in_order_of_time():
-    with copied(DATA / "split-brain" / "positive") as folder, incident_of(folder) as incident:
-        times = [step.time_us for step in fact_steps(incident) if step.time_us is not None]
+    with copied(DATA / "split-brain" / "positive") as folder, data_of(folder) as data:
+        times = [step.time_us for step in fact_steps(data) if step.time_us is not None]
     assert times == sorted(times)
 
 
 def story_of(events, **changes):
     ordered = sorted(events, key=lambda event: event.time_us)
-    return [str(step.sentence) for step in fact_steps(incident(ordered, **changes))]
+    return [str(step.sentence) for step in fact_steps(data(ordered, **changes))]
 
 
 def test_the_usage_of_a_command_is_no_reason():

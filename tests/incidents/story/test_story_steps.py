@@ -18,8 +18,8 @@ from tests.support.excerpts import (
 )
 
 
-def sentences(incident):
-    return [str(step.sentence) for step in fact_steps(incident)]
+def sentences(data):
+    return [str(step.sentence) for step in fact_steps(data)]
 
 
 def test_a_stop_where_a_resource_never_ran_is_no_step(read):

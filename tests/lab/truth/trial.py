@@ -8,7 +8,7 @@ from typing import Any
 from ha_report.facts.all_facts import facts_of
 from ha_report.incidents.all_incidents import disruptions_of
 from ha_report.incidents.model import Disruption
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from reports.exports.report_json import fact_entry
 from tests.lab.truth.forms import LOGS, Form, unpack
 from tests.lab.truth.judge import Verdict, judge
@@ -18,8 +18,8 @@ from tests.lab.truth.recording import Recording
 
 def told_of(folder: Path) -> tuple[list[dict[str, Any]], list[Disruption]]:
     """Return `facts` of report.json and the incidents, without their sentences and without the cost of a diagnosis."""
-    with read_incident([str(folder)], timezone.utc, lambda _line: None, jobs=1) as (incident, _problems):
-        return [fact_entry(fact, "") for fact in facts_of(incident)], disruptions_of(incident)
+    with read_cluster_data([str(folder)], timezone.utc, lambda _line: None, jobs=1) as (data, _problems):
+        return [fact_entry(fact, "") for fact in facts_of(data)], disruptions_of(data)
 
 
 def verdicts_on(run: Path, form: Form) -> list[Verdict]:

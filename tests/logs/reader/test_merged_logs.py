@@ -22,17 +22,17 @@ def test_any_period_has_the_lines_that_a_full_read_finds(tmp_path, backwards):
     chance = random.Random(1)  # noqa: S311 - test data
     seconds = [second + chance.randrange(20) for second in (*range(0, 6000, 2), *range(2400, 5000, 2))]
     rows = [line(second, f"shop[7]: order {number} {'x' * 40}") for number, second in enumerate(seconds)]
-    with logs(tmp_path, {"node01/syslog": [*started(0), *rows]}) as incident:
+    with logs(tmp_path, {"node01/syslog": [*started(0), *rows]}) as data:
         for begin in chance.sample(range(6000), 12):
-            found = thorough_log_reader(incident).messages(Window(at(begin), at(begin + 90)), backwards=backwards)
+            found = thorough_log_reader(data).messages(Window(at(begin), at(begin + 90)), backwards=backwards)
             expected = sorted((at(second) for second in seconds if begin <= second <= begin + 90), reverse=backwards)
             assert [message.time_us for message in found if message.program == "shop"] == expected
 
 
 def test_only_the_lines_near_a_period_are_dated(tmp_path):
     rows = [line(second, "shop[7]: order") for second in range(20_000)]
-    with logs(tmp_path, {"node01/syslog": [*started(0), *rows]}) as incident:
-        reader = log_reader(incident)
+    with logs(tmp_path, {"node01/syslog": [*started(0), *rows]}) as data:
+        reader = log_reader(data)
         assert len([*reader.messages(Window(at(9000), at(9009)))]) == 10
         assert reader.logs["node01/syslog"].open().written_time.cache_info().misses < 300
 
@@ -44,8 +44,8 @@ def test_twins_are_given_once_but_repeats_and_other_nodes_stay(tmp_path):
         "node01/syslog": [*twice, line(7.01, "shop[7]: late")],
         "node02/syslog": [*started(0, "node02"), line(5.15, "shop[7]: retry", "node02")],
     }
-    with logs(tmp_path, files) as incident:
-        found = [(each.node, each.text, len(each.twins)) for each in log_reader(incident).messages(Window(at(5)))]
+    with logs(tmp_path, files) as data:
+        found = [(each.node, each.text, len(each.twins)) for each in log_reader(data).messages(Window(at(5)))]
     assert found == [("node01", "retry", 1), ("node02", "retry", 0), ("node01", "retry", 1), ("node01", "late", 1)]
 
 
@@ -54,33 +54,31 @@ def test_a_message_stays_whole_wherever_a_range_ends(tmp_path, before):
     trace = ["Traceback (most recent call last):", '  File "shop.py", line 1', "KeyError: 'port'"]
     rows = [*started(0), *[line(3, "other[3]: filler")] * before, *(line(5, f"shop[7]: {text}") for text in trace)]
     rows += [line(6, "shop[7]: first"), "      second"]
-    with logs(tmp_path, {"node01/syslog": rows}) as incident:
-        assert texts(log_reader(incident).messages(Window(at(5)))) == ["\n".join(trace), "first\nsecond"]
-        assert "\n".join(trace) in texts(log_reader(incident).messages(near_words=["keyerror"]))
+    with logs(tmp_path, {"node01/syslog": rows}) as data:
+        assert texts(log_reader(data).messages(Window(at(5)))) == ["\n".join(trace), "first\nsecond"]
+        assert "\n".join(trace) in texts(log_reader(data).messages(near_words=["keyerror"]))
 
 
 def test_a_compressed_log_is_unpacked_once(tmp_path):
-    with logs(
-        tmp_path, {"node01/syslog.1.gz": [*started(0), line(9, "shop[7]: a"), line(99, "shop[7]: b")]}
-    ) as incident:
-        assert texts(log_reader(incident).messages(Window(at(9), at(9)))) == ["a"]
+    with logs(tmp_path, {"node01/syslog.1.gz": [*started(0), line(9, "shop[7]: a"), line(99, "shop[7]: b")]}) as data:
+        assert texts(log_reader(data).messages(Window(at(9), at(9)))) == ["a"]
         (tmp_path / "node01/syslog.1.gz").unlink()
-        assert texts(log_reader(incident).messages(Window(at(99)))) == ["b"]
+        assert texts(log_reader(data).messages(Window(at(99)))) == ["b"]
 
 
 def test_of_a_very_large_compressed_log_a_report_has_the_lines_near_events(tmp_path, monkeypatch):
     monkeypatch.setattr(input_logs, "MAX_UNPACKED_BYTES", 1000)
     rows = [*started(0), *(line(second, f"shop[7]: {second}") for second in range(5, 1000)), failed(1000)]
-    with logs(tmp_path, {"node01/syslog.1.gz": rows}) as incident:
-        assert {"500", "990"} & {*texts(log_reader(incident).messages())} == {"990"}
-        assert len(texts(thorough_log_reader(incident).messages())) == 995
+    with logs(tmp_path, {"node01/syslog.1.gz": rows}) as data:
+        assert {"500", "990"} & {*texts(log_reader(data).messages())} == {"990"}
+        assert len(texts(thorough_log_reader(data).messages())) == 995
 
 
 def test_a_service_log_in_json_is_merged_by_its_time_field(tmp_path):
     record = '{"level":"error","logger":"a.name.that.is.long.enough.to.hide.the.time","ts":"2026-11-23T00:00:05Z","msg":"no"}'
     files = {"node01/syslog": started(0), "node01/service_logs.txt": ["==> /var/log/shop.log", record]}
-    with logs(tmp_path, files) as incident:
-        [message] = log_reader(incident).messages(Window(at(5), at(5)))
+    with logs(tmp_path, files) as data:
+        [message] = log_reader(data).messages(Window(at(5), at(5)))
     assert (message.node, message.program, message.level) == ("node01", "shop.log", "error")
 
 
@@ -107,6 +105,6 @@ def test_what_only_incidents_log_is_not_routine(tmp_path):
     rows = [*started(0), *(line(second, f"backup[3]: cannot reach tape {second}") for second in range(10, 9000, 60))]
     for second in (3000, 5000, 7000, 8900):
         rows += [line(second - 5, "lookup[4]: slow answer"), failed(second), *started(second + 5)]
-    with logs(tmp_path, {"node01/syslog": sorted(rows)}) as incident:
-        others = [message for message in log_reader(incident).messages() if not message.is_from_cluster]
-        assert {message.program for message in others if not baseline(incident).is_routine(message)} == {"lookup"}
+    with logs(tmp_path, {"node01/syslog": sorted(rows)}) as data:
+        others = [message for message in log_reader(data).messages() if not message.is_from_cluster]
+        assert {message.program for message in others if not baseline(data).is_routine(message)} == {"lookup"}

@@ -5,8 +5,8 @@ import pytest
 from ha_report.files.vendor_traces import is_trace_of, is_vendor_trace
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.times import instant
-from tests.diagnosis.checks.healthy import add, cib, incident_with, primitive
-from tests.support.cluster_data import incident_of
+from tests.diagnosis.checks.healthy import add, cib, data_with, primitive
+from tests.support.cluster_data import data_of
 
 WORK, HANA = "/usr/sap/HA1/ASCS00/work", "/usr/sap/HA1/HDB00/vdb/trace"
 ALERT = "/u01/diag/rdbms/orcl/ORCL/trace/alert_ORCL.log"
@@ -14,8 +14,8 @@ RESULT = "2026-03-02T{}+01:00 {node} pacemaker-controld[7]: notice: Result of {}
 STARTED = RESULT.format("10:00:00", "start", node="node01")
 
 
-def of_traces(incident, *nodes):
-    return [message for message in log_reader(incident).messages(nodes=nodes) if is_vendor_trace(message.origin)]
+def of_traces(data, *nodes):
+    return [message for message in log_reader(data).messages(nodes=nodes) if is_vendor_trace(message.origin)]
 
 
 def trace(path, text, node="node01"):
@@ -39,8 +39,8 @@ def trace(path, text, node="node01"):
     ids=["dev_ms", "dev_w0", "sapstart", "hana", "alert", "old-alert", "listener", "db2"],
 )  # fmt: skip
 def test_each_format_gives_entries_with_their_time_and_level(path, text, entries, tmp_path):
-    with incident_with(tmp_path, add("node01/messages", STARTED), trace(path, text)) as (incident, _):
-        messages = of_traces(incident, "node01")
+    with data_with(tmp_path, add("node01/messages", STARTED), trace(path, text)) as (data, _):
+        messages = of_traces(data, "node01")
     assert [(message.text, message.level) for message in messages] == entries
     assert {f"{instant(message.time_us):%F %T}" for message in messages} == {"2026-03-02 09:20:30"}
 
@@ -54,9 +54,9 @@ def test_a_line_on_a_file_system_that_has_moved_is_of_the_node_that_ran_the_reso
         add("node02/messages", RESULT.format("10:22:00", "start", node="node02")),
         trace(f"{WORK}/dev_ms", "Mon Mar  2 10:20:30 2026\nending\nMon Mar  2 10:21:40 2026\nstarting", "node02"),
     ]
-    with incident_with(tmp_path, *changes) as (incident, _):
-        assert [message.node for message in of_traces(incident)] == writers
-        assert len(of_traces(incident, "node01")) == writers.count("node01")
+    with data_with(tmp_path, *changes) as (data, _):
+        assert [message.node for message in of_traces(data)] == writers
+        assert len(of_traces(data, "node01")) == writers.count("node01")
 
 
 SOS = {
@@ -77,8 +77,8 @@ def test_the_traces_of_other_collectors_are_read(files, tmp_path):
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text)
-    with incident_of(tmp_path) as incident:
-        assert [message.text for message in of_traces(incident, "node01")] == ["it is gone"]
+    with data_of(tmp_path) as data:
+        assert [message.text for message in of_traces(data, "node01")] == ["it is gone"]
 
 
 @pytest.mark.parametrize(

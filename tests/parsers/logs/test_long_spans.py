@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.times import utc
-from tests.support.cluster_data import incident_of, set_date
+from tests.support.cluster_data import data_of, set_date
 
 
 @pytest.mark.parametrize(
@@ -17,8 +17,8 @@ def test_its_beginning_and_its_events_have_the_same_years(tmp_path, months, year
     lines = (f"{month}  3 02:01:35 node01 crmd[7]:   error: Something is wrong\n" for month in months.split())
     (tmp_path / "messages").write_text("".join(lines))
     set_date(tmp_path)
-    with incident_of(tmp_path) as incident:
-        [log] = incident.inputs
-        times = [utc(event.time_us) for event in incident.event_rows]
+    with data_of(tmp_path) as data:
+        [log] = data.inputs
+        times = [utc(event.time_us) for event in data.event_rows]
     assert [time.year for time in times] == years
     assert (utc(log.first_time_us), utc(log.last_time_us)) == (times[0], times[-1])

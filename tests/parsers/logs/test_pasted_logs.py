@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from ha_report.times import microseconds
-from tests.support.cluster_data import diagnosed, incident_of
+from tests.support.cluster_data import data_of, diagnosed
 
 RESULT = "notice: Result of start operation for shop on {}: error"
 LOCAL = "2026-09-14T03:21:{:02}+00:00 localhost {}\n".format
@@ -18,8 +18,8 @@ def read(folder, files):
     for name, text in files.items():
         (folder / name).parent.mkdir(exist_ok=True)
         (folder / name).write_text(text)
-    with incident_of(folder) as incident:
-        return incident
+    with data_of(folder) as data:
+        return data
 
 
 def us(time):
@@ -39,9 +39,9 @@ def result_on(node):
     ],
 )
 def test_the_zone_of_a_time_counts_whatever_follows_it(tmp_path, header, writer):
-    incident = read(tmp_path, {"paste": f"2026-09-14T03:21:07{header} {RESULT.format('oak')}\n"})
-    assert [(event.time_us, event.writer) for event in incident.event_rows] == [(us("03:21:07+09:00"), writer)]
-    assert incident.zone.utcoffset(None) == timedelta(hours=9)
+    data = read(tmp_path, {"paste": f"2026-09-14T03:21:07{header} {RESULT.format('oak')}\n"})
+    assert [(event.time_us, event.writer) for event in data.event_rows] == [(us("03:21:07+09:00"), writer)]
+    assert data.zone.utcoffset(None) == timedelta(hours=9)
 
 
 def test_a_service_that_logs_in_utc_does_not_give_its_node_that_zone(tmp_path):
@@ -71,9 +71,9 @@ def test_excerpts_may_be_in_any_order_but_a_wrong_date_does_not_count(tmp_path):
     ],
 )
 def test_each_log_of_localhost_gets_its_own_node(tmp_path, files, nodes):
-    incident = read(tmp_path, files)
-    assert [entry.node for entry in incident.inputs] == nodes
-    assert {(event.file, event.writer) for event in incident.event_rows} <= set(zip(files, nodes, strict=True))
+    data = read(tmp_path, files)
+    assert [entry.node for entry in data.inputs] == nodes
+    assert {(event.file, event.writer) for event in data.event_rows} <= set(zip(files, nodes, strict=True))
 
 
 def test_the_command_line_of_a_kernel_is_no_hint_of_a_crash(tmp_path):

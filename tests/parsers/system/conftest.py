@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.cluster.nodes.node_system import system_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.parsers.system.node_files import CLUSTER
 
 
@@ -13,8 +13,8 @@ def read(tmp_path):
         for name, text in {"node01/journal.log": CLUSTER, **files}.items():
             (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
             (tmp_path / name).write_text(text)
-        with read_incident([str(tmp_path)], None, lambda _: None) as (incident, problems):
+        with read_cluster_data([str(tmp_path)], None, lambda _: None) as (data, problems):
             assert problems == []
-            return incident, system_of(incident, "node01")
+            return data, system_of(data, "node01")
 
     return read

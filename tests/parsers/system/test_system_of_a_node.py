@@ -5,7 +5,7 @@ import pytest
 from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.errors import NothingToRead
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parallel import join
 from parsers.logs.parsed_log import ParsedLog
@@ -43,13 +43,13 @@ def test_sudo_s_lines_in_logs_are_commands_once_and_no_events(read):
         + sudo("/usr/bin/sed -i s/a/hunter2/ /etc/hosts", fields="")
         + sudo("/usr/bin/rm /etc/passwd", user="mallory", fields="command not allowed ; TTY=pts/1 ; ")
     )
-    incident, system = read({"node01/syslog": lines, "node01/messages": lines})
+    data, system = read({"node01/syslog": lines, "node01/messages": lines})
     assert [row[:3] for row in system.sudo_commands] == [
         (AT_US, "alice", "/usr/bin/systemctl stop nginx"),
         (AT_US, "alice", "/usr/bin/sed -i ... /etc/hosts"),
     ]
-    assert len(incident.event_rows) == 1
-    assert not any(entry.undecoded_count for entry in incident.inputs)
+    assert len(data.event_rows) == 1
+    assert not any(entry.undecoded_count for entry in data.inputs)
 
 
 def test_a_service_that_runs_sudo_all_the_time_does_not_push_out_what_people_typed(read, monkeypatch):
@@ -68,19 +68,19 @@ def test_a_command_keeps_its_line_number_if_a_log_is_read_in_parts():
 
 
 def test_apt_gives_the_user_and_dpkg_the_time_of_one_change(read):
-    incident, system = read(
+    data, system = read(
         {
             "node01/dpkg.log": "2024-11-23 02:01:35 remove nginx:amd64 1.22-1 <none>\n",
             "node01/history.log": "\nStart-Date: 2024-11-23  02:01:30\nRequested-By: alice (1000)\nRemove: nginx:amd64 (1.22-1)\n",
         }
     )
     assert system.package_changes == ((AT_US, "removed", "nginx", "1.22-1", None, ("node01/dpkg.log", 1), "alice"),)
-    assert [entry.path for entry in incident.inputs if entry.is_log] == ["node01/journal.log"]
+    assert [entry.path for entry in data.inputs if entry.is_log] == ["node01/journal.log"]
 
 
 def test_a_log_of_packages_alone_is_nothing_to_report_on(tmp_path):
     (tmp_path / "dpkg.log").write_text("2024-11-23 02:01:35 remove nginx:amd64 1.22-1 <none>\n")
-    with pytest.raises(NothingToRead), read_incident([str(tmp_path)], None, lambda _: None):
+    with pytest.raises(NothingToRead), read_cluster_data([str(tmp_path)], None, lambda _: None):
         pass
 
 
@@ -90,9 +90,9 @@ def test_checksums_of_a_node_that_was_gathered_later_are_not_compared(read):
     files = {f"{node}/paths.txt": line(key) for node, key in keys.items()}
     files |= {f"{node}/journal.log": CLUSTER.replace("node01", node) for node in keys}
     files |= {"manifest.json": "{}", "node01/permissions.txt": "-rw-r----- 1 7 root 9 Nov 23 02:01 /etc/key\n"}
-    incident, system = read(files)
+    data, system = read(files)
     assert [row[3:7] for row in system.paths] == [("file", "7", "root", 0o640)]
-    assert [system_of(incident, node).paths[0].checksum for node in keys] == ["aa-0123", "aa-0123", None]
+    assert [system_of(data, node).paths[0].checksum for node in keys] == ["aa-0123", "aa-0123", None]
 
 
 FSTAB = "# static\nUUID=0a1b /srv/my\\040data xfs noauto,ro 0 0\n/dev/vdb2 swap swap\n"
@@ -137,7 +137,7 @@ SUPPORTCONFIG = {
 
 @pytest.mark.parametrize("files", [SOS, SUPPORTCONFIG], ids=["sos", "supportconfig"])
 def test_the_bundles_of_vendors_have_the_same_facts(read, files):
-    incident, system = read(files)
+    data, system = read(files)
     assert [row[:2] for row in system.hosts] == [("192.0.2.5", ("db",))]
     assert [row[1:4] for row in system.fstab] == [
         ("/srv/my data", "xfs", ("noauto", "ro")),
@@ -149,12 +149,12 @@ def test_the_bundles_of_vendors_have_the_same_facts(read, files):
         ("global/system_id_source", "uname"),
         ("activation/volume_list", '["root", "@a"]'),
     ]
-    assert "volume_list" in incident.quotes.evidence(system.lvm_settings[1].source).text
+    assert "volume_list" in data.quotes.evidence(system.lvm_settings[1].source).text
     assert [row[:2] for row in system.unit_files] == [("nginx.service", "enabled")]
     assert [row[:2] for row in system.packages] == [("coreutils", "8.32-34.el9")]
     assert [row[:4] for row in system.package_changes] == [(AT_US, "removed", "nginx", "1.22-1")]
     assert [row[:3] for row in system.sudo_commands] == [(AT_US, "alice", "/usr/sbin/reboot")]
-    assert (len(incident.event_rows), sum(entry.undecoded_count for entry in incident.inputs)) == (1, 0)
+    assert (len(data.event_rows), sum(entry.undecoded_count for entry in data.inputs)) == (1, 0)
 
 
 def test_sos_lists_paths(read):

@@ -48,15 +48,15 @@ SUPPORTCONFIG = {
 
 @pytest.mark.parametrize("files", [OWN, SOS, SUPPORTCONFIG], ids=["ha-report", "sos", "supportconfig"])
 def test_each_collector_gives_the_same_facts(read, files):
-    incident, system = read(files)
+    data, system = read(files)
     settings = {row.name: row.value for row in system.unit_settings}
     assert settings == {"shop.service Restart": "always", "shop.service DropInPaths": "-"}
-    assert incident.quotes.evidence(system.unit_settings[0].source).text == "Restart=always"
+    assert data.quotes.evidence(system.unit_settings[0].source).text == "Restart=always"
     modes = {row.name: row.value for row in system.security_modes}
     assert modes == {"SELinux": "permissive", "AppArmor": "enabled", "AppArmor /usr/sbin/named": "enforce"}
-    assert [line.text for line in denials_near(incident, "node01", AT_US)] == AUDIT.splitlines()[1:]
-    assert denials_near(incident, "node01", AT_US + 60 * 10**6) == []
-    assert len(incident.event_rows) == 1
+    assert [line.text for line in denials_near(data, "node01", AT_US)] == AUDIT.splitlines()[1:]
+    assert denials_near(data, "node01", AT_US + 60 * 10**6) == []
+    assert len(data.event_rows) == 1
 
 
 def test_the_nodes_are_compared_by_settings_and_modes_but_not_by_state(read):
@@ -64,8 +64,8 @@ def test_the_nodes_are_compared_by_settings_and_modes_but_not_by_state(read):
     other = {name.replace("01", "02"): text for name, text in OWN.items()}
     for old, new in changes.items():
         other = {name: text.replace(old, new) for name, text in other.items()}
-    incident, _ = read(OWN | other | {"node02/journal.log": CLUSTER.replace("node01", "node02")})
-    assert [(row.name, [value.text for value in row.values]) for row in differences_of(incident)] == [
+    data, _ = read(OWN | other | {"node02/journal.log": CLUSTER.replace("node01", "node02")})
+    assert [(row.name, [value.text for value in row.values]) for row in differences_of(data)] == [
         ("shop.service Restart", ["always", "no"]),
         ("SELinux", ["permissive", "enforcing"]),
     ]
@@ -74,8 +74,8 @@ def test_the_nodes_are_compared_by_settings_and_modes_but_not_by_state(read):
 @pytest.mark.parametrize("name", ["boots", "crash", "bonds", "sar", "jobs", "data-folders", "service-config"])
 def test_what_is_gathered_for_people_is_known_and_makes_no_events(read, name):
     text = f"# ha-report: {name}\n<html>&lt;a&gt; &lt;b&gt;\n\x1b[31m{CLUSTER.replace('notice', 'error')}"
-    incident, _ = read({"node01/file.txt": text})
-    entry = incident.inputs[0]
+    data, _ = read({"node01/file.txt": text})
+    entry = data.inputs[0]
     assert (entry.format, entry.skipped, entry.events) == (f"system-{name}", None, 0)
 
 
@@ -131,11 +131,11 @@ def test_a_configuration_that_sos_copied_keeps_the_numbers_of_its_lines(read):
 
 
 def test_the_numbers_of_lines_in_a_supportconfig_are_not_those_of_the_file(read):
-    incident, system = read(SUPPORTCONFIG | {"haproxy.txt": sections(("/etc/haproxy/haproxy.cfg", HAPROXY))})
+    data, system = read(SUPPORTCONFIG | {"haproxy.txt": sections(("/etc/haproxy/haproxy.cfg", HAPROXY))})
     (file,) = system.config_files
     assert (file.path, [line.number for line in file.lines]) == ("/etc/haproxy/haproxy.cfg", [0, 0])
     assert line_number_text(file.lines[1]) == "2 (not counting comments and empty lines)"
-    assert "bind 192.0.2.9:80" in incident.quotes.evidence(file.lines[1].source).text
+    assert "bind 192.0.2.9:80" in data.quotes.evidence(file.lines[1].source).text
 
 
 def test_a_supportconfig_has_the_boots_and_the_panics(read):

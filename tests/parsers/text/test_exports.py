@@ -7,7 +7,7 @@ import json
 import pytest
 import yaml
 
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from tests.parsers.text.saved_texts import restored_in
 
 SECONDS = (31, 31, 32, 32, 35, 35)
@@ -116,13 +116,13 @@ def test_an_export_that_is_longer_than_the_head_of_a_file_is_read_whole(tmp_path
 
 def read(tmp_path, saved):
     (tmp_path / "export").write_text(saved)
-    with read_incident([str(tmp_path / "export")], None, print) as (incident, problems):
-        return incident, problems
+    with read_cluster_data([str(tmp_path / "export")], None, print) as (data, problems):
+        return data, problems
 
 
 def test_damaged_yaml_is_read_up_to_the_damage_which_is_named(tmp_path):
-    incident, problems = read(tmp_path, WHOLE_LINES["Google Cloud, YAML"] + "---\nkey: [\n}\n")
-    assert len(incident.event_rows) == len(LINES)
+    data, problems = read(tmp_path, WHOLE_LINES["Google Cloud, YAML"] + "---\nkey: [\n}\n")
+    assert len(data.event_rows) == len(LINES)
     assert "not read to its end: the YAML is damaged after line" in problems[0]
 
 
@@ -145,9 +145,9 @@ def azure_table(*dates, label="UTC"):
     ],
 )
 def test_a_date_that_can_be_read_in_two_ways_is_named_unless_another_date_decides(tmp_path, dates, days, is_named):
-    incident, _ = read(tmp_path, azure_table(*dates))
-    assert [f"{day:%Y-%m-%d}" for day in incident.events.time] == days
-    assert any(dates[0] in note and "two ways" in note and days[0] in note for note in incident.notes) == is_named
+    data, _ = read(tmp_path, azure_table(*dates))
+    assert [f"{day:%Y-%m-%d}" for day in data.events.time] == days
+    assert any(dates[0] in note and "two ways" in note and days[0] in note for note in data.notes) == is_named
 
 
 @pytest.mark.parametrize(("label", "zone"), [("UTC", "+0000"), ("Osaka, Sapporo, Tokyo", "+0900"), ("Local Time", "")])
@@ -157,5 +157,5 @@ def test_the_name_of_the_column_of_the_time_gives_its_zone(tmp_path, label, zone
 
 
 def test_the_time_of_the_viewer_gives_year_and_zone_to_a_line_that_lacks_them(tmp_path):
-    incident, _ = read(tmp_path, table(("_raw", "_time"), (LINES[0], "2019-11-22T17:01:31.500Z")))
-    assert f"{incident.events.time[0]:%Y-%m-%d %H:%M:%S}" == "2019-11-22 17:01:31"
+    data, _ = read(tmp_path, table(("_raw", "_time"), (LINES[0], "2019-11-22T17:01:31.500Z")))
+    assert f"{data.events.time[0]:%Y-%m-%d %H:%M:%S}" == "2019-11-22 17:01:31"

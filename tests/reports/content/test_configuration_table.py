@@ -4,11 +4,11 @@ from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.cluster.model.core import Source
 from reports.content.configuration_table import settings_of
-from tests.reports.incidents import incident
+from tests.reports.incidents import data
 
 
 def settings(*configurations):
-    return settings_of(incident(facts=[FileFacts("cib.xml", "node01", None, setting) for setting in configurations]))
+    return settings_of(data(facts=[FileFacts("cib.xml", "node01", None, setting) for setting in configurations]))
 
 
 def at(line):

@@ -14,7 +14,7 @@ from reports.content.context_lines import (
     range_around,
 )
 from reports.content.report_data import ContextLine
-from tests.reports.incidents import BEGIN_US, START, event, incident
+from tests.reports.incidents import BEGIN_US, START, data, event
 
 SECOND = 1_000_000
 
@@ -27,7 +27,7 @@ def reader_of(**logs):
         for line, second in enumerate(seconds, 1)
     ]
     inputs = [InputFile(file, "node02") for file in logs]
-    return ContextReader(incident(sorted(events, key=lambda entry: entry.time_us), inputs=inputs))
+    return ContextReader(data(sorted(events, key=lambda entry: entry.time_us), inputs=inputs))
 
 
 def timed(second=0, node="node01", line=1, *, quoted=False):

@@ -3,7 +3,7 @@
 from ha_report.cluster.nodes.node_differences import differences_of
 from reports.content.differences_table import differences_table
 from tests.diagnosis.causes.two_nodes import PACKAGES, paths
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 from tests.support.excerpts import start
 
 # The text of each file on red, and what is replaced in it on blue.
@@ -37,8 +37,8 @@ def test_each_difference_has_a_label_and_the_value_on_each_node(tmp_path):
         (tmp_path / node / "messages").write_text(start(0, node=node))
         for name, (text, old, new) in FILES.items():
             (tmp_path / node / name).write_text(text if node == "red" else text.replace(old, new))
-    with incident_of(tmp_path) as incident:
-        table = differences_table(differences_of(incident))
+    with data_of(tmp_path) as data:
+        table = differences_table(differences_of(data))
     assert table.nodes == ("blue", "red")
     assert [f"{row.label} {row.name}: {row.values[0].text}, {row.values[1].text}" for row in table.rows] == [
         "content of a file /etc/shop.conf: checksum 2222, checksum 1111",

@@ -7,7 +7,7 @@ from ha_report.cluster.model.configuration import Configuration, ConfiguredResou
 from ha_report.cluster.model.core import ClusterFacts, FailCount, NodeState, ResourceState, Source
 from reports.difference import outputs
 from reports.difference.compare import ChangedValue, compare
-from tests.reports.incidents import NO_ROUTE, VERSION, incident
+from tests.reports.incidents import NO_ROUTE, VERSION, data
 
 LINE = Source("file", 1)
 LOST = NO_ROUTE._replace(rule="node-lost", title="node02 was lost", resource=None)
@@ -16,7 +16,7 @@ WEB = ResourceState("web", None, "Started", "node01", managed=True)
 
 def difference(before=None, after=None, old=(), new=()):
     """Compare two incidents, given by what is known of them, with their findings."""
-    return compare((incident(**(before or {})), old), (incident(**(after or {})), new), version=VERSION)
+    return compare((data(**(before or {})), old), (data(**(after or {})), new), version=VERSION)
 
 
 def changes(before, after):

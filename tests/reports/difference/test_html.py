@@ -1,11 +1,11 @@
 import re
 
-from reports.difference.compare import ChangedValue, DiffSection, IncidentDiff, Side
+from reports.difference.compare import ChangedValue, ClusterDiff, DiffSection, Side
 from reports.difference.outputs import render
 from tests.reports.html.parsed_page import Page
 
 BEFORE, AFTER = Side("monday", "halab", "2026-11-23 02:00:00 UTC"), Side("tuesday", "halab", "2026-11-24 02:00:00 UTC")
-DIFFERENCE = IncidentDiff(
+DIFFERENCE = ClusterDiff(
     BEFORE,
     AFTER,
     (

@@ -16,7 +16,7 @@ from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.masking.mask import Mask
 from reports.content.build_report import build_report
 from reports.exports import report_json
-from tests.support.cluster_data import DATA, copied, incident_of
+from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.paths import ROOT
 from tests.support.plain_values import LEFT_OUT, plain
 
@@ -54,9 +54,9 @@ def events_by_kind(events):
 def written(name):
     """Return the report and the facts of a case as text."""
     case = ROOT / name if name.startswith("ha_report") else DATA.parent / name
-    with copied(case) as folder, incident_of(folder) as incident:
-        report = Mask(incident)(build_report(incident, findings_of(incident), version="", answers=answers_of(incident)))
-        content = json.loads(report_json.render(report)) | {"facts": incident.facts}
+    with copied(case) as folder, data_of(folder) as data:
+        report = Mask(data)(build_report(data, findings_of(data), version="", answers=answers_of(data)))
+        content = json.loads(report_json.render(report)) | {"facts": data.facts}
         content |= {"settings": report.settings, "verdict": report.verdict._replace(finding=None)}
         content["timeline"] = list(events_by_kind(content["timeline"]))
         lines = [f"== {name}"]

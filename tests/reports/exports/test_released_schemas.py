@@ -84,8 +84,8 @@ def test_each_aspect_is_written_as_one_that_all_releases_know():
 @pytest.mark.long
 @each_case(SAMPLE)
 def test_the_outputs_are_valid_for_each_release(case):
-    if case.incident:
-        summary = build_summary(case.incident, case.findings, version="0")
+    if case.data:
+        summary = build_summary(case.data, case.findings, version="0")
         assert violations("report", report_json.render(case.report)) == []
         assert violations("verdict", verdict_json.render(summary)) == []
 
@@ -93,4 +93,4 @@ def test_the_outputs_are_valid_for_each_release(case):
 @pytest.mark.long
 @each_case([HEALTHY, *list(LAB)[::20]])
 def test_an_audit_is_valid_for_each_release(case):
-    assert violations("audit", as_json(audit_of(case.incident))) == []
+    assert violations("audit", as_json(audit_of(case.data))) == []

@@ -2,7 +2,7 @@
 
 from ha_report.diagnosis.engine import findings_of
 from reports.exports.report_json import document_without_events
-from tests.support.cluster_data import incident_of
+from tests.support.cluster_data import data_of
 from tests.support.outputs_agree import full_report
 
 
@@ -11,6 +11,6 @@ def test_the_reason_of_an_unknown_agent_has_no_speaker(tmp_path):
         "May  4 10:00:00 red pacemaker-controld[950]:  notice: Result of start operation for proxy on red:"
         " error (the licence has expired)\n"
     )
-    with incident_of(tmp_path) as incident:
-        [finding] = document_without_events(full_report(incident, findings_of(incident)))["findings"]
+    with data_of(tmp_path) as data:
+        [finding] = document_without_events(full_report(data, findings_of(data)))["findings"]
     assert [part["speaker"] for part in finding["parts"] if part["words"]] == [None]

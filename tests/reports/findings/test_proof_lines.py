@@ -5,13 +5,13 @@ import pytest
 from ha_report import demo
 from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.results.finding import Aspect, Claim, Part, Topic
 from ha_report.translation import Phrase
 from reports.content.build_report import build_report
 from reports.findings.labelled_parts import LONGEST_TITLE, labelled_parts, short_title
 from reports.text.language import language_of
-from tests.reports.incidents import NO_ROUTE, VERSION, incident
+from tests.reports.incidents import NO_ROUTE, VERSION, data
 
 LOG = """\
 2026-11-23T02:01:35.1+00:00 node01 gate(gw)[7]: ERROR: the check failed
@@ -27,12 +27,12 @@ def lines(*texts):
 
 
 def proof_of(finding):
-    return build_report(incident(), [finding], version=VERSION).proof(finding.evidence)
+    return build_report(data(), [finding], version=VERSION).proof(finding.evidence)
 
 
 def test_the_line_with_the_symptom_comes_first_and_only_its_deciding_words_are_marked(tmp_path):
     (tmp_path / "messages").write_text(LOG)
-    with read_incident((str(tmp_path),), None, lambda *_: None) as (read, _):
+    with read_cluster_data((str(tmp_path),), None, lambda *_: None) as (read, _):
         report = build_report(read, findings_of(read), version=VERSION)
     proof = report.proof(report.verdict.evidence)
     assert [line.line for line in proof.first] == [2, 3, 4]
@@ -63,7 +63,7 @@ def test_without_a_symptom_a_pause_or_an_obstacle_decides(second, marked):
 
 
 def test_the_help_text_of_a_program_decides_nothing():
-    with read_incident((str(demo.path("heartbeat")),), None, lambda *_: None) as (read, _):
+    with read_cluster_data((str(demo.path("heartbeat")),), None, lambda *_: None) as (read, _):
         report = build_report(read, findings_of(read), version=VERSION)
     assert report.proof(report.verdict.evidence).highlighted_words == ("No interface found",)
 

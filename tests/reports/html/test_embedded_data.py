@@ -7,7 +7,7 @@ import pytest
 from reports.content.build_report import build_report
 from reports.exports import report_json
 from reports.html.embedded_data import COMPRESSED, JSON, data_block, report_blocks
-from tests.reports.incidents import NO_ROUTE, START, VERSION, crowded, hostile, incident, nic_none
+from tests.reports.incidents import NO_ROUTE, START, VERSION, crowded, data, hostile, nic_none
 
 
 def read(made):
@@ -29,23 +29,23 @@ def event_tuples(events):
 
 
 def test_every_event_stands_in_the_columns_in_the_order_of_the_report(report):
-    data = json.loads(report_json.render(report))["timeline"]
+    embedded_data = json.loads(report_json.render(report))["timeline"]
     names = ("node", "kind", "text", "resource", "operation")
-    wanted = [(*(row[name] for name in names), row["source"]["file"], row["source"]["line"]) for row in data]
+    wanted = [(*(row[name] for name in names), row["source"]["file"], row["source"]["line"]) for row in embedded_data]
     assert event_tuples(data_of(report)["events-data"]) == wanted
 
 
 def test_times_are_distances_in_microseconds():
     late = START._replace(time_us=START.time_us + 7, line=400)
     timeless = START._replace(time_us=None, line=401)
-    data = data_of(build_report(incident([START, late, timeless]), [], version=VERSION))["events-data"]
-    assert data["time"] == [START.time_us, 7, None]
+    embedded_data = data_of(build_report(data([START, late, timeless]), [], version=VERSION))["events-data"]
+    assert embedded_data["time"] == [START.time_us, 7, None]
 
 
 def test_a_line_in_two_logs_is_told_by_one_of_them():
-    data = data_of(build_report(nic_none(), [NO_ROUTE], version=VERSION))["events-data"]
-    rows = event_tuples(data)
-    shown_by = {rows[int(other)][5:]: rows[lead][5:] for other, lead in data["same"].items()}
+    embedded_data = data_of(build_report(nic_none(), [NO_ROUTE], version=VERSION))["events-data"]
+    rows = event_tuples(embedded_data)
+    shown_by = {rows[int(other)][5:]: rows[lead][5:] for other, lead in embedded_data["same"].items()}
     assert shown_by["node02/ha-log", 115] == ("node02/pacemaker.log", 365)
 
 
@@ -68,5 +68,5 @@ def test_no_text_ends_its_block(text):
 
 
 def test_hostile_events_read_back_but_for_what_is_no_unicode():
-    data = data_of(build_report(hostile(), [], version=VERSION))["events-data"]
-    assert data["text"]["values"][0] == "<script>alert(1)</script>"
+    embedded_data = data_of(build_report(hostile(), [], version=VERSION))["events-data"]
+    assert embedded_data["text"]["values"][0] == "<script>alert(1)</script>"

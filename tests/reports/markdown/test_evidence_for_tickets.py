@@ -6,7 +6,7 @@ import pytest
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from ha_report.results.finding import Claim, Depth
 from reports.content.build_report import build_report
 from reports.markdown.ticket import render
@@ -19,8 +19,8 @@ FAILED = (
 
 
 def report_on(path):
-    with read_incident((str(path),), None, lambda *_: None) as (incident, _):
-        return build_report(incident, findings_of(incident), version=VERSION)
+    with read_cluster_data((str(path),), None, lambda *_: None) as (data, _):
+        return build_report(data, findings_of(data), version=VERSION)
 
 
 @pytest.fixture(scope="module")

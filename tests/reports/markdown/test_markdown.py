@@ -7,7 +7,7 @@ import pytest
 from ha_report import demo
 from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from reports.content.build_report import build_report
 from reports.markdown.escaping import code, code_in_cell, escaped, row
 from reports.markdown.ticket import MAX_BYTES, finding_lines, render
@@ -138,8 +138,8 @@ def sentences(text):
 
 @pytest.mark.parametrize("name", demo.SAMPLES)
 def test_no_sentence_stands_twice(name):
-    with read_incident((str(demo.path(name)),), None, lambda *_: None) as (incident, _):
-        text = render(build_report(incident, findings_of(incident), version=VERSION))
+    with read_cluster_data((str(demo.path(name)),), None, lambda *_: None) as (data, _):
+        text = render(build_report(data, findings_of(data), version=VERSION))
     marks = re.compile("(on|reads|makes) .*:$")  # of commands
     counts = Counter(part for part in sentences(text) if not marks.match(part))
     assert len(counts) > 25

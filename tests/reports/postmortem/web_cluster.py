@@ -1,7 +1,7 @@
 """The configuration and log lines of two nodes with one resource."""
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from reports.content.build_report import build_report
 from tests.reports.incidents import VERSION
 
@@ -22,5 +22,5 @@ def result(clock, operation, node, outcome="ok"):
 
 
 def report_of(source):
-    with read_incident((str(source),), None, lambda *_: None) as (incident, _):
-        return build_report(incident, findings_of(incident), version=VERSION)
+    with read_cluster_data((str(source),), None, lambda *_: None) as (data, _):
+        return build_report(data, findings_of(data), version=VERSION)

@@ -11,8 +11,8 @@ from ha_report.results.finding import Claim, Depth
 from reports.content.build_report import build_report
 from reports.summary.healthy_headline import coverage_sentences, fail_count_sentences, healthy_verdict
 from reports.summary.state_lines import state_lines_of
-from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, event, incident, nic_none, of_rule, result
-from tests.support.cluster_data import incident_of
+from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, data, event, nic_none, of_rule, result
+from tests.support.cluster_data import data_of
 
 CALM = ServiceState(None, has_status=True, members=Members(2, 2), resources=1, resources_running=1,
                     outages=(), disabled=(), recoveries=())  # fmt: skip
@@ -22,7 +22,7 @@ WARNING = of_rule(NO_ROUTE, "clock-skew", severity="warning", resource=None, nod
 
 
 def answer(**changes):
-    return state_lines_of(incident([]), CALM._replace(**changes), has_failures=False)
+    return state_lines_of(data([]), CALM._replace(**changes), has_failures=False)
 
 
 def shown(resources=(WEB,), **states):
@@ -30,7 +30,7 @@ def shown(resources=(WEB,), **states):
     nodes = [NodeState(name, state) for name, state in states.items()]
     known = {"nodes": nodes, "resources": list(resources)}
     status = Snapshot("crm_mon.txt", "crm_mon-text", **known)
-    return incident(snapshots=[status], inputs=[InputFile(status.file)], **known)
+    return data(snapshots=[status], inputs=[InputFile(status.file)], **known)
 
 
 def verdict(made, *findings):
@@ -93,22 +93,22 @@ def test_the_errors_of_the_agent_come_first_among_the_lines_about_a_failure():
         result(34, "node02", "start", 1, 10, kind="action-failed", level="error"),
         agent(35, "Unable to find nic or netmask.", "error", 11),
     ]
-    assert [line.line for line in verdict(incident(events, failed_operations=[FAILED_START])).evidence] == [11, 10]
+    assert [line.line for line in verdict(data(events, failed_operations=[FAILED_START])).evidence] == [11, 10]
 
 
 def test_only_fail_counts_above_zero_that_nothing_explains_speak_against_the_cluster():
     counts = [FailCount("web", "node01", "0"), FailCount("db", "node01", "2"), FailCount("mail", "node01", "1")]
-    assert list(fail_count_sentences(incident(fail_counts=counts), {("db", "node01")})) == [
+    assert list(fail_count_sentences(data(fail_counts=counts), {("db", "node01")})) == [
         "Fail counts show failures that are not in these files: mail 1 on node01."
     ]
 
 
 def test_a_report_without_failures_says_which_nodes_and_time_its_files_cover():
     files = [InputFile(f"node{number}/messages", f"node{number}") for number in range(9, 0, -1)]
-    assert list(coverage_sentences(incident([event(5, "Quorum acquired")]), files)) == [
+    assert list(coverage_sentences(data([event(5, "Quorum acquired")]), files)) == [
         "The files of node1, node2, node3 and 6 more cover 2026-11-23 02:01:05 UTC."
     ]
-    assert list(coverage_sentences(incident([event(5, "Quorum acquired", time_us=None)]), files)) == []
+    assert list(coverage_sentences(data([event(5, "Quorum acquired", time_us=None)]), files)) == []
 
 
 @pytest.mark.parametrize("has_failed", [False, True])
@@ -119,7 +119,7 @@ def test_a_failed_fencing_counts_as_a_failure_in_a_healthy_cluster(tmp_path, has
         else "Node red state is now member"
     )
     (tmp_path / "messages").write_text(f"2026-11-27T02:00:00Z blue pacemaker-fenced[9]: notice: {message}\n")
-    with incident_of(tmp_path) as made:
+    with data_of(tmp_path) as made:
         lines = [line.full_text for line in state_lines_of(made, CALM, has_failures=False)]
         headline = healthy_verdict(made, [], made.inputs, CALM).sentence
     assert (NO_FAILURE in lines, NO_FAILURE in headline) == (not has_failed, not has_failed)

@@ -10,7 +10,7 @@ from babel.messages.pofile import read_po
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
-from ha_report.reading import read_incident
+from ha_report.reading import read_cluster_data
 from reports.content.build_report import build_report
 from reports.exports import report_json
 from reports.html import page as html
@@ -140,8 +140,8 @@ def test_a_sentence_that_is_no_phrase_is_found(tmp_path):
 
 @pytest.fixture(scope="module", params=demo.SAMPLES)
 def report(request):
-    with read_incident((str(demo.path(request.param)),), None, lambda *_: None) as (incident, _):
-        return build_report(incident, findings_of(incident), version=VERSION)
+    with read_cluster_data((str(demo.path(request.param)),), None, lambda *_: None) as (data, _):
+        return build_report(data, findings_of(data), version=VERSION)
 
 
 def test_every_finding_and_step_of_the_samples_is_told_in_every_language(report, language):

@@ -3,7 +3,7 @@
 from datetime import datetime, timezone
 
 from ha_report.cluster.model.core import FailedOperation, NodeState, ResourceState, Source
-from tests.reports.incidents import BEGIN_US, event, incident, log, result
+from tests.reports.incidents import BEGIN_US, data, event, log, result
 
 DAY = 86_400
 
@@ -63,7 +63,7 @@ def months(nodes=32, resources=200, days=90, events=0):
         for number in range(filling)
     ]  # fmt: skip
     all_events.sort(key=lambda entry: entry.time_us)
-    return incident(
+    return data(
         all_events,
         failed_operations=failures_of(all_events),
         nodes=[NodeState(node, "online") for node in nodes],

@@ -88,7 +88,7 @@ def _is_opened_by_root(service: SpareComparison, need: Need) -> bool:
 
 def missing_mount_fault(service: SpareComparison, path: str) -> Fault | None:
     """Return a fault if the spare lacks a mount that a path needs. Different partitioning alone is no fault."""
-    on_spare, on_active = (mount_of(service.incident, node, path) for node in service.nodes.values())
+    on_spare, on_active = (mount_of(service.data, node, path) for node in service.nodes.values())
     if (
         on_spare is None
         or on_active is None
@@ -97,7 +97,7 @@ def missing_mount_fault(service: SpareComparison, path: str) -> Fault | None:
     ):
         return None
     is_in_fstab = any(
-        row.directory == on_active.directory for row in system_of(service.incident, service.inquiry.node).fstab
+        row.directory == on_active.directory for row in system_of(service.data, service.inquiry.node).fstab
     )
     is_remote = any(need.word(0) == path for need in service.on_active("remote"))
     if not (
@@ -121,7 +121,7 @@ def unwritable_storage_fault(service: SpareComparison, need: Need) -> Fault | No
     if fault := probe_file_system(service.inquiry, path).fault:
         return fault._replace(rc=OcfRc.UNKNOWN_ERROR)
     name = service.inquiry.unit.name
-    on_spare, on_active = (unit_on(service.incident, node, name) for node in service.nodes.values())
+    on_spare, on_active = (unit_on(service.data, node, name) for node in service.nodes.values())
     setting = _read_only_setting(on_spare, path)
     if setting is None or _read_only_setting(on_active, path) or (shown := on_spare.get_property(setting)) is None:
         return None

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.nodes.access_results import are_needs_tested
 from ha_report.cluster.nodes.node_paths import is_below
 from ha_report.diagnosis.probes.can_start import (
@@ -24,14 +24,14 @@ _KINDS_DECIDED_BY_TESTS = ("no-path", "no-access", "no-space", "no-package")
 _FUNDAMENTAL_KINDS = ("no-agent", "unit-masked", "no-account")
 
 
-@per_incident
-def spare_faults(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:
+@per_cluster
+def spare_faults(data: ClusterData, resource: str, node: str) -> tuple[Fault, ...]:
     """Return what would keep a resource from running on a node: one fault for each culprit, the certain ones first."""
-    faults_at_start, inquiry = start_faults(incident, resource, node), inquiry_into(incident, resource, node)
+    faults_at_start, inquiry = start_faults(data, resource, node), inquiry_into(data, resource, node)
     if inquiry is None or not runs_elsewhere(inquiry):
         return faults_at_start
     faults: list[Fault | None] = [*network_faults(inquiry), *system_faults(inquiry)]
-    if are_needs_tested(incident, resource, inquiry.peers[0], node):
+    if are_needs_tested(data, resource, inquiry.peers[0], node):
         faults_at_start = tuple(
             fault for fault in faults_at_start if fault.rc or fault.kind not in _KINDS_DECIDED_BY_TESTS
         )
@@ -44,7 +44,7 @@ def spare_faults(incident: Incident, resource: str, node: str) -> tuple[Fault, .
 
 def unmet_needs_on_failed_node(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the unmet needs on the node of a failure, by comparison with a node on which it has not failed."""
-    if not are_needs_tested(inquiry.incident, inquiry.resource, inquiry.peers[0], inquiry.node):
+    if not are_needs_tested(inquiry.data, inquiry.resource, inquiry.peers[0], inquiry.node):
         return
     for fault in _without_consequences(filter(None, _unmet_need_faults(inquiry))):
         if fault.kind in ERRORS_OF_PATH_FAULTS and fault.title:

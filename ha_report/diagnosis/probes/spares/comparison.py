@@ -22,17 +22,17 @@ class SpareComparison:
     """Decides which of the recorded needs apply to the spare, whose configuration may name other things."""
 
     def __init__(self, inquiry: Inquiry) -> None:
-        self.inquiry, self.incident = inquiry, inquiry.incident
-        self.active, self.spare = (need_tests_on(inquiry.incident, node) for node in (inquiry.peers[0], inquiry.node))
+        self.inquiry, self.data = inquiry, inquiry.data
+        self.active, self.spare = (need_tests_on(inquiry.data, node) for node in (inquiry.peers[0], inquiry.node))
         self.nodes = {"node": inquiry.node, "peer": inquiry.peers[0]}
 
     def on_active(self, *kinds: str) -> list[Need]:
         """Return the needs recorded on the active node."""
-        return needs_of(self.incident, self.inquiry.peers[0], self.inquiry.resource, *kinds)
+        return needs_of(self.data, self.inquiry.peers[0], self.inquiry.resource, *kinds)
 
     def on_spare(self, *kinds: str) -> list[Need]:
         """Return the needs recorded on the spare."""
-        return needs_of(self.incident, self.inquiry.node, self.inquiry.resource, *kinds)
+        return needs_of(self.data, self.inquiry.node, self.inquiry.resource, *kinds)
 
     def measured(self, kind: str) -> int:
         """Return a measurement of the running service; 0 if it is not known."""

@@ -120,8 +120,8 @@ def _different_secret_faults(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _expired_certificate_faults(service: SpareComparison) -> Iterator[Fault]:
-    for path, end_us, source in certificates_of(service.incident, service.inquiry.node, service.inquiry.resource):
-        if is_later(service.incident.window_us[1], end_us):
+    for path, end_us, source in certificates_of(service.data, service.inquiry.node, service.inquiry.resource):
+        if is_later(service.data.window_us[1], end_us):
             words = {"path": path, "time": format_date_time(end_us), **service.nodes}
             sentence = Phrase("The certificate {path} on {node} expired at {time}.", **words)
             step = Phrase("Install a valid certificate with its key on {node}.", **words)
@@ -158,7 +158,7 @@ def _unloaded_module_faults(service: SpareComparison) -> Iterator[Fault]:
 
 def differing_package_versions(service: SpareComparison) -> Iterator[tuple[str, str, str, Source]]:
     """Yield (name, spare's version, active node's version, source) for the service's packages whose versions differ."""
-    on_spare, on_active = (packages_of(service.incident, node) for node in service.nodes.values())
+    on_spare, on_active = (packages_of(service.data, node) for node in service.nodes.values())
     paths = (need.word(0) for need in service.on_active("program", "module", "code"))
     for name in dict.fromkeys(row.word(1) for path in paths if (row := service.active.row("package", path))):
         if name in on_spare and name in on_active and on_spare[name].value != on_active[name].value:

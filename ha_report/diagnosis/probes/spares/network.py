@@ -34,15 +34,15 @@ def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     if inquiry.trouble.agent_type in ADDRESS_AGENTS:
         yield _link_fault(inquiry)
         address = inquiry.trouble.named.get("ip", "").partition("/")[0]
-        yield _firewall_fault(inquiry, address, packets_for_address(inquiry.incident, address))
+        yield _firewall_fault(inquiry, address, packets_for_address(inquiry.data, address))
         return
-    for port in ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource):
+    for port in ports_of(inquiry.data, inquiry.peers[0], inquiry.resource):
         yield _port_in_use_fault(inquiry, port)
         receiver = port.address.strip("[]") if port.address.startswith(("127.", "[::1]")) else None
         yield _firewall_fault(inquiry, str(port.port), [Packet("in", port.protocol, port.port, receiver=receiver)])
-    hosts = [host for host, _, _ in possible_hosts(inquiry.incident, inquiry.peers[0], inquiry.resource)]
+    hosts = [host for host, _, _ in possible_hosts(inquiry.data, inquiry.peers[0], inquiry.resource)]
     hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
-    results = need_tests_on(inquiry.incident, inquiry.node)
+    results = need_tests_on(inquiry.data, inquiry.node)
     hosts = [row.word(1) if (row := results.row("address", host)) else host for host in hosts]
     host_faults = address_faults(inquiry._replace(context=tuple(map(Message, hosts))))
     yield from (
@@ -54,7 +54,7 @@ def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
 
 def _has_route_resource(inquiry: Inquiry, address: str) -> bool:
     """Say whether a resource of the cluster sets the route to an address."""
-    resources = (resource for latest in islice(configurations(inquiry.incident), 1) for resource in latest.resources)
+    resources = (resource for latest in islice(configurations(inquiry.data), 1) for resource in latest.resources)
     routes = (
         resource.parameters.get("destination", "") for resource in resources if agent_type(resource.agent) == "Route"
     )
@@ -64,7 +64,7 @@ def _has_route_resource(inquiry: Inquiry, address: str) -> bool:
 
 def _interface(inquiry: Inquiry, node: str) -> Interface | None:
     """Return the interface that an address takes on a node."""
-    network, parameters = network_at(inquiry.incident, node, None), inquiry.trouble.named
+    network, parameters = network_at(inquiry.data, node, None), inquiry.trouble.named
     if network is None:
         return None
     if parameters.get("nic"):
@@ -111,9 +111,9 @@ def _port_in_use_fault(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
         return None
     # The cluster may stop a resource of its own first.
     processes = (
-        need.thing.split()[0] for need in system_of(inquiry.incident, inquiry.node).needs if need.kind == "process"
+        need.thing.split()[0] for need in system_of(inquiry.data, inquiry.node).needs if need.kind == "process"
     )
-    are_processes_recorded = any(need.kind == "process" for need in system_of(inquiry.incident, inquiry.peers[0]).needs)
+    are_processes_recorded = any(need.kind == "process" for need in system_of(inquiry.data, inquiry.peers[0]).needs)
     is_unmanaged_process = (
         are_processes_recorded
         and holder.process is not None
@@ -136,7 +136,7 @@ def _firewall_fault(inquiry: Inquiry, target: str, packets: list[Packet]) -> Fau
     """Return a fault if only this node's firewall keeps clients from a port or address."""
     words = {"node": inquiry.node, "peer": inquiry.peers[0]}
     for packet in packets:
-        if rules := blocked_only_on(inquiry.incident, inquiry.node, inquiry.peers[0], packet):
+        if rules := blocked_only_on(inquiry.data, inquiry.node, inquiry.peers[0], packet):
             sentence = Phrase(
                 "The firewall of {node} drops what no rule accepts, and unlike on {peer}, no rule accepts {port}.",
                 port=target,
@@ -157,7 +157,7 @@ def _firewall_fault(inquiry: Inquiry, target: str, packets: list[Packet]) -> Fau
 
 def endpoint_faults(service: SpareComparison) -> Iterator[Fault | None]:
     """Report what would keep the service from listening as it does on the active node, or from reaching its servers."""
-    ports = ports_of(service.incident, service.inquiry.peers[0], service.inquiry.resource)
+    ports = ports_of(service.data, service.inquiry.peers[0], service.inquiry.resource)
     bound = {port.address for port in ports}
     for need in _hosts_for_spare(service):
         address = next(iter(_addresses_on_spare(service, need)), "")
@@ -206,15 +206,15 @@ def _addresses_on_spare(service: SpareComparison, need: Need) -> list[str]:
 
 def _has_static_address(service: SpareComparison, node: str, address: str) -> bool:
     """Say whether an address is a static address of a node."""
-    network = network_at(service.incident, node, None)
-    is_floating = any(address == other for _, other in address_resources(service.incident))
+    network = network_at(service.data, node, None)
+    is_floating = any(address == other for _, other in address_resources(service.data))
     return address.startswith("127.") or bool(
         network and ip_of(address) and network.find_address(address) and not is_floating
     )
 
 
 def _is_node(service: SpareComparison, host: str) -> bool:
-    nodes = known_nodes(service.incident)
+    nodes = known_nodes(service.data)
     return any(
         host.partition(".")[0] == node.partition(".")[0] or _has_static_address(service, node, host) for node in nodes
     )
@@ -242,7 +242,7 @@ def _name_resolution_fault(service: SpareComparison, need: Need) -> Fault | None
         return fault and fault._replace(kind="no-name", rc=OcfRc.UNKNOWN_ERROR if on_spare.word(1) == "none" else None)
     sentence = Phrase("{name} resolves to {own} on {node}, and to {good} on {peer}.", **words)
     # A name server may rotate its answers.
-    is_certain = any(row.address == on_spare.word(1) for row in system_of(service.incident, service.inquiry.node).hosts)
+    is_certain = any(row.address == on_spare.word(1) for row in system_of(service.data, service.inquiry.node).hosts)
     step = Phrase("Correct /etc/hosts or the name servers of {node}.", **words)
     return service.fault("no-name", name, sentence, [on_spare.source, on_active.source], step, is_certain=is_certain)
 
@@ -252,8 +252,8 @@ def _foreign_address_fault(service: SpareComparison, need: Need, address: str, b
     ip = ip_of(address)
     if ip is None or probe_address(service.inquiry, ip).fault is None:
         return None
-    providers = [resource.id for resource, other in address_resources(service.incident) if other == address]
-    is_ordered = any(is_linked(service.incident, "order", service.inquiry.resource, name) for name in providers)
+    providers = [resource.id for resource, other in address_resources(service.data) if other == address]
+    is_ordered = any(is_linked(service.data, "order", service.inquiry.resource, name) for name in providers)
     if is_ordered:
         return None
     words = {"file": _origin_name(need), "address": address, **service.nodes}
@@ -275,7 +275,7 @@ def _foreign_address_fault(service: SpareComparison, need: Need, address: str, b
 
 def _sysctls(service: SpareComparison, name: str) -> tuple[int, ...]:
     """Return a kernel setting on the spare and on the active node; -1 where it is not known."""
-    rows = (sysctl_of(service.incident, node, name) for node in service.nodes.values())
+    rows = (sysctl_of(service.data, node, name) for node in service.nodes.values())
     return tuple(int(row.value[:20]) if row and row.value.isdecimal() else -1 for row in rows)
 
 
@@ -296,7 +296,7 @@ def _sysctl_fault(service: SpareComparison, name: str, endpoint: str) -> Fault:
     sentence = Phrase(
         "{name} is {own} on {node} ({peer}: {good}), so the service cannot listen on {endpoint}.", **words
     )
-    row = sysctl_of(service.incident, service.inquiry.node, name)
+    row = sysctl_of(service.data, service.inquiry.node, name)
     fix = Phrase("Set it, also in /etc/sysctl.d:"), repairs.SET_SYSCTL.fill(setting=f"{name}={on_active}")
     return service.fault("kernel-setting", name, sentence, [row.source if row else None], *fix)
 
@@ -346,16 +346,16 @@ def _different_server_faults(service: SpareComparison) -> Iterator[Fault]:
 
 def _missing_local_server_faults(service: SpareComparison) -> Iterator[Fault]:
     """Report the local servers that the service uses on the active node, and that neither the cluster nor the spare runs."""
-    incident, active_node, node = service.incident, service.inquiry.peers[0], service.inquiry.node
-    managed_pids = {need.number(0) for need in system_of(incident, active_node).needs if need.kind == "process"}
+    data, active_node, node = service.data, service.inquiry.peers[0], service.inquiry.node
+    managed_pids = {need.number(0) for need in system_of(data, active_node).needs if need.kind == "process"}
     for need in service.on_active("peer", "host"):
         port = _port(need) if _host(need).startswith(("127.", "localhost")) else None
-        server = next(iter(listeners_on(incident, active_node, port)), None) if port else None
+        server = next(iter(listeners_on(data, active_node, port)), None) if port else None
         if (
             server
             and server.pid not in managed_pids
-            and listeners_on(incident, node)
-            and not listeners_on(incident, node, port)
+            and listeners_on(data, node)
+            and not listeners_on(data, node, port)
         ):
             words = {"process": server.process or "?", "endpoint": need.word(0), **service.nodes}
             sentence = Phrase("The service uses {process} at {endpoint}, where nothing listens on {node}.", **words)

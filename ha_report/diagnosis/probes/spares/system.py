@@ -59,7 +59,7 @@ def unit_need_faults(service: SpareComparison) -> Iterator[Fault | None]:
 
 def _low_limit_fault(service: SpareComparison, name: str, needed: int) -> Fault | None:
     unit = service.inquiry.unit.name
-    on_spare, on_active = (unit_on(service.incident, node, unit).get_property(name) for node in service.nodes.values())
+    on_spare, on_active = (unit_on(service.data, node, unit).get_property(name) for node in service.nodes.values())
     if on_spare is None or on_active is None or not _limit(on_spare) < needed <= _limit(on_active):
         return None
     words = {"name": name, "unit": unit, "own": on_spare.value, "needed": str(needed), **service.nodes}
@@ -73,16 +73,16 @@ def _limit(setting: Setting) -> float:
 
 
 def _account_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
-    incident, active_node = inquiry.incident, inquiry.peers[0]
-    if needs_of(incident, active_node, inquiry.resource, "dynamic"):
+    data, active_node = inquiry.data, inquiry.peers[0]
+    if needs_of(data, active_node, inquiry.resource, "dynamic"):
         return
     in_use = {
         need.thing
-        for need in needs_of(incident, inquiry.node, inquiry.resource, "user")
-        or needs_of(incident, active_node, inquiry.resource, "account")
+        for need in needs_of(data, inquiry.node, inquiry.resource, "user")
+        or needs_of(data, active_node, inquiry.resource, "account")
     }
-    for name in account_names(incident, inquiry.trouble, active_node, defaults_of(incident, inquiry.trouble)):
-        on_spare, on_active = account_of(incident, inquiry.node, name), account_of(incident, active_node, name)
+    for name in account_names(data, inquiry.trouble, active_node, defaults_of(data, inquiry.trouble)):
+        on_spare, on_active = account_of(data, inquiry.node, name), account_of(data, active_node, name)
         if (fault := probe_account(inquiry, name).fault) and fault.is_new:
             if name in in_use:
                 fault = fault._replace(rc=OcfRc.UNKNOWN_ERROR)
@@ -93,8 +93,8 @@ def _account_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
 
 def _shared_path_owners(inquiry: Inquiry) -> list[Ownership]:
     """Return who owns the paths that the service uses on storage that moves with it."""
-    active_tests = need_tests_on(inquiry.incident, inquiry.peers[0])
-    paths = (need.word(0) for need in needs_of(inquiry.incident, inquiry.peers[0], inquiry.resource, *PATH_KINDS))
+    active_tests = need_tests_on(inquiry.data, inquiry.peers[0])
+    paths = (need.word(0) for need in needs_of(inquiry.data, inquiry.peers[0], inquiry.resource, *PATH_KINDS))
     return [row for path in paths if active_tests.is_provided(path) and (row := active_tests.ownership(path))]
 
 
@@ -103,15 +103,15 @@ def _shares_files(inquiry: Inquiry, account: Account) -> bool:
 
     If no needs were recorded, say whether it may have.
     """
-    incident, resource, active_node = inquiry.incident, inquiry.resource, inquiry.peers[0]
-    if are_needs_tested(incident, resource, active_node, inquiry.node):
+    data, resource, active_node = inquiry.data, inquiry.resource, inquiry.peers[0]
+    if are_needs_tested(data, resource, active_node, inquiry.node):
         is_owner = any(
             row.owner == account.name or row.group in account.groups[:1] for row in _shared_path_owners(inquiry)
         )
-        return is_owner or bool(needs_of(incident, active_node, resource, "remote"))
-    linked_names = (name for kind in ("order", "colocation") for name in linked_resources(incident, kind, resource))
-    has_nfs = any(row.type.startswith("nfs") and ":" in row.device for row in system_of(incident, inquiry.node).mounts)
-    return has_nfs or not _STORAGE_AGENTS.isdisjoint(agent_type(agent_of(incident, name)) for name in linked_names)
+        return is_owner or bool(needs_of(data, active_node, resource, "remote"))
+    linked_names = (name for kind in ("order", "colocation") for name in linked_resources(data, kind, resource))
+    has_nfs = any(row.type.startswith("nfs") and ":" in row.device for row in system_of(data, inquiry.node).mounts)
+    return has_nfs or not _STORAGE_AGENTS.isdisjoint(agent_type(agent_of(data, name)) for name in linked_names)
 
 
 def _id_mismatch_fault(inquiry: Inquiry, on_spare: Account, on_active: Account) -> Fault | None:
@@ -171,7 +171,7 @@ def _dependency_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the units that the service's unit requires, and that have failed, or must be active and are not."""
     unit = inquiry.unit
     for name in unit.words("Requires", "Requisite", "BindsTo"):
-        state = unit_on(inquiry.incident, inquiry.node, name).get_property("ActiveState")
+        state = unit_on(inquiry.data, inquiry.node, name).get_property("ActiveState")
         if state and (state.value == "failed" or (state.value == "inactive" and name in unit.words("Requisite"))):
             words = {"unit": name, "state": state.value, "node": inquiry.node}
             fact = inquiry.fact(Phrase("The unit requires {unit}, which is {state} on {node}.", **words), state.source)
@@ -187,9 +187,9 @@ def _difference_sentence(inquiry: Inquiry, on_spare: Setting, on_active: Setting
 
 def _security_mode_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report SELinux, or a profile of AppArmor for the service, if it is enforced on this node alone."""
-    on_active = {row.name: row for row in system_of(inquiry.incident, inquiry.peers[0]).security_modes}
-    names = service_names(inquiry.incident, inquiry.resource, inquiry.trouble.agent)
-    for on_spare in system_of(inquiry.incident, inquiry.node).security_modes:
+    on_active = {row.name: row for row in system_of(inquiry.data, inquiry.peers[0]).security_modes}
+    names = service_names(inquiry.data, inquiry.resource, inquiry.trouble.agent)
+    for on_spare in system_of(inquiry.data, inquiry.node).security_modes:
         applies = on_spare.name == "SELinux" or matches_program_name(
             on_spare.name.removeprefix("AppArmor ").rpartition("/")[2], names
         )

@@ -88,7 +88,7 @@ def _may_be_created(service: UnitInquiry, setting: UnitSetting, path: str) -> bo
     return (
         is_volatile(path)
         or is_prepared
-        or is_below(path, *service.unit.managed_directories, *cluster_links(service.inquiry.incident))
+        or is_below(path, *service.unit.managed_directories, *cluster_links(service.inquiry.data))
     )
 
 
@@ -117,7 +117,7 @@ def _invalid_unit_fault(service: UnitInquiry, probed: Fault) -> Fault:
     commands, kind = service.unit.all("ExecStart"), service.unit.get("Type")
     fact, log_match = probed.parts[0], service.search_log(r": ([^:]*)\. Refusing\.")
     if log_match:
-        fact = fact._replace(proof=(*fact.proof, service.inquiry.incident.quotes.evidence(log_match[1].source)))
+        fact = fact._replace(proof=(*fact.proof, service.inquiry.data.quotes.evidence(log_match[1].source)))
     if len({command.path for command in commands}) > 1 and (kind is None or kind.value != "oneshot"):
         last = commands[-1]
         step = Phrase(
@@ -190,7 +190,7 @@ def unmet_condition_fault(service: UnitInquiry) -> Fault | None:
 
 def _is_condition_met(service: UnitInquiry, setting: UnitSetting) -> bool | None:
     paths = paths_in(setting) if setting.name in _PATH_CONDITIONS else []
-    status = status_of(service.inquiry.incident, service.node, paths[0]) if paths else None
+    status = status_of(service.inquiry.data, service.node, paths[0]) if paths else None
     return None if status is None else status.exists != ("!" in setting.value)
 
 
@@ -269,7 +269,7 @@ def _setting_fault(
         if not service.differs_on_peer(setting.name):
             fix = steps_to_create_group(service.inquiry, setting.value)
     elif Error.MISSING in classify_message(error).errors and (paths := _required_paths(setting)):
-        if all(status_of(service.inquiry.incident, service.node, path) for path in paths):
+        if all(status_of(service.inquiry.data, service.node, path) for path in paths):
             return None  # it has been created since
         step = Phrase(
             "Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=service.node
@@ -340,7 +340,7 @@ def _exec_fault(service: UnitInquiry, program: str | None, error: str, line: Jou
         return _with_setting(service, denial, command) if denial else None
     if Error.MISSING not in errors:
         return None
-    status = status_of(inquiry.incident, service.node, program)
+    status = status_of(inquiry.data, service.node, program)
     if status is None or not status.exists or is_later(service.written_us(program), line.time_us + SECOND):
         return None
     words = {"path": program, "node": service.node}

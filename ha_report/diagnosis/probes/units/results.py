@@ -131,7 +131,7 @@ def not_ready_fault(service: UnitInquiry) -> Fault | None:
     if log_match is None or trouble.operation == "stop":
         return None
     has_notified = service.search_log(r"Got notification message from PID \d+, but reception")
-    if has_notified or has_given_up(inquiry.incident, trouble):
+    if has_notified or has_given_up(inquiry.data, trouble):
         return None
     phase = timed_out[0][1].lower() if timed_out else None
     settings_by_phase = {
@@ -259,7 +259,7 @@ def slow_stop_fault(service: UnitInquiry) -> Fault | None:
     why = inquiry.fact(Phrase("The cluster gave up before systemd did."), log_match[1].source, stop_timeout.source)
     setting = service.untried_setting("ExecStop", "KillSignal", "KillMode", "TimeoutStopSec", "TimeoutSec")
     longer = set_timeout(
-        inquiry.incident,
+        inquiry.data,
         resource.id,
         "stop",
         None,

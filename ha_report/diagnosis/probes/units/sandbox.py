@@ -93,7 +93,7 @@ def sandbox_faults(service: UnitInquiry) -> Iterator[Fault | None]:
             if Error.READ_ONLY in message.errors:
                 yield _read_only_fault(service, path)
             elif message.errors & {Error.DENIED, Error.MISSING}:
-                status = status_of(service.inquiry.incident, service.node, path)
+                status = status_of(service.inquiry.data, service.node, path)
                 is_sure = Error.DENIED in message.errors or (status is not None and status.exists)
                 yield hidden_path_fault(service, path, CERTAIN if is_sure else LIKELY)
         if Error.DENIED in message.errors:
@@ -153,7 +153,7 @@ def _read_only_fault(service: UnitInquiry, path: str) -> Fault | None:
     """Report the setting that makes a path read-only, unless its file system is."""
     inquiry = service.inquiry
     path = re.sub(r"^/var/run/", "/run/", path)
-    mount = mount_of(inquiry.incident, service.node, path)
+    mount = mount_of(inquiry.data, service.node, path)
     if (mount and "ro" in mount.options) or is_below(path, *service.unit.managed_directories):
         return None
     folder = _folder_of(service, path)
@@ -175,8 +175,8 @@ def _read_only_fault(service: UnitInquiry, path: str) -> Fault | None:
 
 def _folder_of(service: UnitInquiry, path: str) -> str:
     """Return the existing directory in which the service has to write to create or replace a path."""
-    status = status_of(service.inquiry.incident, service.node, path)
-    missing = first_missing_ancestor(service.inquiry.incident, service.node, path)
+    status = status_of(service.inquiry.data, service.node, path)
+    missing = first_missing_ancestor(service.inquiry.data, service.node, path)
     if status and status.kind == "directory":
         return path
     return posixpath.dirname(missing.path if missing else path)
@@ -211,7 +211,7 @@ def hidden_path_fault(service: UnitInquiry, path: str, confidence: Confidence) -
     setting = _covering_setting(service, path, _HIDING_SETTINGS, "BindPaths", "BindReadOnlyPaths")
     if setting is None or is_below(path, *_ALWAYS_VISIBLE_DEVICES):
         return None
-    missing = first_missing_ancestor(service.inquiry.incident, service.node, path)
+    missing = first_missing_ancestor(service.inquiry.data, service.node, path)
     if missing and (missing.path != path or setting.name.startswith("Private") or len(path_ancestors(path)) == 1):
         return None
     title = Phrase("{setting} hides {path} from it", setting=setting.text, path=path)

@@ -70,7 +70,7 @@ def unit_obstacles(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _unit_inquiry(inquiry: Inquiry) -> UnitInquiry:
-    incident, trouble = inquiry.incident, inquiry.trouble
+    data, trouble = inquiry.data, inquiry.trouble
     unit, name = inquiry.unit, inquiry.unit.name
     service = UnitInquiry(inquiry, unit)
     lines = (line for line in unit.lines if line.path is None or not line.path.endswith(PACEMAKER_DROP_IN))
@@ -80,7 +80,7 @@ def _unit_inquiry(inquiry: Inquiry) -> UnitInquiry:
     service = service._replace(unit=unit._replace(lines=tuple(lines)))
     if trouble.period is None or trouble.node is None:
         return service
-    journal = journal_of(incident, trouble.node, TimeRange(trouble.period.begin_us, trouble.period.end_us + SECOND))
+    journal = journal_of(data, trouble.node, TimeRange(trouble.period.begin_us, trouble.period.end_us + SECOND))
     # Before version 250, systemd names only the description in its messages on jobs; Pacemaker sets that.
     description = re.escape(trouble.agent_type)
     unit_pattern = re.compile(rf"(?<![\w@.-]){re.escape(name)}\b|Cluster Controlled {description}(?![\w@-]|\.\w)")

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import UnitSetting
 from ha_report.cluster.nodes.node_paths import status_of
@@ -79,17 +79,17 @@ class JournalLine(NamedTuple):
         return self.program in ("systemd", "") or self.program.startswith("(")
 
 
-@per_incident
-def journal_of(incident: Incident, node: str, period: TimeRange) -> tuple[JournalLine, ...]:
+@per_cluster
+def journal_of(data: ClusterData, node: str, period: TimeRange) -> tuple[JournalLine, ...]:
     """Return the lines of a period in order, each once."""
     unique_lines: dict[tuple[int, str, str], JournalLine] = {}
-    hosts = hosts_near(incident, node, period)
-    for time_us, line in lines_between(incident, node, *period):
-        fields = incident.fields_of(line.text)
+    hosts = hosts_near(data, node, period)
+    for time_us, line in lines_between(data, node, *period):
+        fields = data.fields_of(line.text)
         if fields.program not in CLUSTER_DAEMONS and fields.node in hosts and not fields.resource:
             entry = JournalLine(time_us, fields.program or "", fields.message.strip(), Source(line.file, line.line))
             if entry.is_from_systemd:
-                entry = entry._replace(words=with_unit_name(incident, node, entry.words))
+                entry = entry._replace(words=with_unit_name(data, node, entry.words))
             unique_lines.setdefault(entry[:3], entry)
     return tuple(sorted(unique_lines.values(), key=lambda entry: entry.time_us))
 
@@ -110,7 +110,7 @@ class UnitInquiry(NamedTuple):
     @property
     def messages(self) -> tuple[Message, ...]:
         """The service's own error messages."""
-        leads = leads_of(self.inquiry.incident, self.inquiry.trouble)
+        leads = leads_of(self.inquiry.data, self.inquiry.trouble)
         service_errors = (classify_message(line.words) for line in leads if line.origin is MessageOrigin.SERVICE)
         all_messages = dict.fromkeys((*self.inquiry.messages, *service_errors))
         return tuple(
@@ -123,7 +123,7 @@ class UnitInquiry(NamedTuple):
 
     def on_peer(self) -> tuple[str, Unit] | None:
         """Return the unit on the first other node that has it."""
-        others = ((peer, unit_on(self.inquiry.incident, peer, self.unit.name)) for peer in self.inquiry.peers)
+        others = ((peer, unit_on(self.inquiry.data, peer, self.unit.name)) for peer in self.inquiry.peers)
         return next(((peer, unit) for peer, unit in others if unit.words("LoadState") == ["loaded"]), None)
 
     def differs_on_peer(self, name: str) -> bool:
@@ -150,7 +150,7 @@ class UnitInquiry(NamedTuple):
 
     def written_us(self, path: str | None) -> int | None:
         """Return when a file was last written, if that is known."""
-        status = status_of(self.inquiry.incident, self.node, path) if path else None
+        status = status_of(self.inquiry.data, self.node, path) if path else None
         if status is None:
             return None
         return status.changed_us or status.modified_us
@@ -158,7 +158,7 @@ class UnitInquiry(NamedTuple):
     def _last_stable_start_us(self, node: str | None) -> int:
         """Return when the last stable run before the trouble began, on `node` or, if that is None, on any node."""
         until_us = self.inquiry.failed_us
-        runs = run_intervals_of(self.inquiry.incident, self.inquiry.resource)
+        runs = run_intervals_of(self.inquiry.data, self.inquiry.resource)
         stable = (run for run in runs if min(run.end_us or until_us, until_us) - run.begin_us > MIN_UNIT_UPTIME)
         return max((run.begin_us for run in stable if node in (None, run.node)), default=0)
 
@@ -238,7 +238,7 @@ class UnitInquiry(NamedTuple):
 
     def read_log_steps(self, unit: str | None = None) -> tuple[str, ...]:
         """Return the step that shows the journal of a unit, unless the files have it."""
-        if has_log(self.inquiry.incident, self.node, self.inquiry.trouble.time_us, *SYSTEM_LOGS):
+        if has_log(self.inquiry.data, self.node, self.inquiry.trouble.time_us, *SYSTEM_LOGS):
             return ()
         name = unit or self.unit.name
         step = Phrase("Read the journal of {unit} on {node}:", unit=name, node=self.node)

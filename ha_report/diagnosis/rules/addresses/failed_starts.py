@@ -7,7 +7,7 @@ Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-a
 from collections.abc import Iterator, Mapping
 from functools import partial
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import (
     address_resources,
     interfaces_in_segment,
@@ -50,12 +50,12 @@ from ha_report.wording.phrases import listed
 
 
 def _evidence(
-    incident: Incident, attempts: list[Attempt], parameter: str
+    data: ClusterData, attempts: list[Attempt], parameter: str
 ) -> tuple[tuple[Part, ...], tuple[Source, ...]]:
     """Return the faults' additional parts, and the sources of their evidence and of the parameter."""
     faults = [attempt.fault for attempt in attempts if attempt.fault]
     sources = [Source(line.file, line.line) for fault in faults for line in fault.parts[0].proof]
-    if resource := resource_of(incident, attempts[0].failure.resource):
+    if resource := resource_of(data, attempts[0].failure.resource):
         sources.append(resource.parameter_sources.get(parameter, resource.source))
     return tuple(dict.fromkeys(part for fault in faults for part in fault.parts[1:])), tuple(sources)
 
@@ -67,24 +67,24 @@ def _fixes(faults: list[Fault]) -> tuple[str, ...]:
 
 
 @rule("ipaddr2-no-route")
-def no_route(incident: Incident) -> Iterator[Finding]:
+def no_route(data: ClusterData) -> Iterator[Finding]:
     """Say that an address could not start because no interface of the node is in its network segment.
 
     Without nic or cidr_netmask, the agent takes them from the routing table, and only connected routes count.  The
     return code is 1 (unknown error, error) up to resource-agents 4.16, and 5 (not installed) from 4.17 on.  Both set the
     fail count to INFINITY, as a failed start is fatal on its node by default.
     """
-    for group in related_failures(incident, may_be_findif):
-        attempts = [attempt_of(incident, failure) for failure in group]
+    for group in related_failures(data, may_be_findif):
+        attempts = [attempt_of(data, failure) for failure in group]
         confirmed = [attempt for attempt in attempts if _no_route_confidence(attempt)]
         groups: dict[bool, list[Failure]] = {}
         for attempt in confirmed:
             groups.setdefault(attempt.kind == "interface-down", []).append(attempt.failure)
         for part in groups.values():
-            yield from findings_on(incident, part, partial(_no_route_finding, incident))
+            yield from findings_on(data, part, partial(_no_route_finding, data))
         if not confirmed and (unclear := [attempt for attempt in attempts if _has_only_result(attempt)]):
-            yield _possible_no_route_finding(incident, unclear)
-    yield from _predicted_failure_findings(incident)
+            yield _possible_no_route_finding(data, unclear)
+    yield from _predicted_failure_findings(data)
 
 
 def _no_route_confidence(attempt: Attempt) -> str | None:
@@ -110,14 +110,14 @@ def _has_only_result(attempt: Attempt) -> bool:
     return is_possible and not attempt.messages and attempt.failure.rc == OcfRc.UNKNOWN_ERROR
 
 
-def _no_route_finding(incident: Incident, failures: list[Failure]) -> Finding:
-    attempts = [attempt_of(incident, failure) for failure in failures]
+def _no_route_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+    attempts = [attempt_of(data, failure) for failure in failures]
     first = attempts[0]
     resource, nodes = first.failure.resource, listed(attempt.node for attempt in attempts)
-    segment = segment_of(incident, first.address, first.parameters)
+    segment = segment_of(data, first.address, first.parameters)
     segment = segment or Phrase("{address}'s network segment", address=first.address or resource)
     faults = [attempt.fault for attempt in attempts if attempt.fault]
-    remedy = (*(_fixes(faults) or [step_to_add_interface(nodes, segment)]), *cleanup_steps(incident, failures))
+    remedy = (*(_fixes(faults) or [step_to_add_interface(nodes, segment)]), *cleanup_steps(data, failures))
     if first.kind == "interface-down":
         down = (
             Phrase("{names} of {node}", names=attempt.fault.culprit, node=attempt.node)
@@ -136,18 +136,18 @@ def _no_route_finding(incident: Incident, failures: list[Failure]) -> Finding:
         )
         problem = Phrase("{lack}{unset}", lack=problem, unset=_unset_parameter_clause(first.parameters))
         if not first.nic:
-            interfaces = interfaces_in_segment(incident, first.address) if first.address else {}
+            interfaces = interfaces_in_segment(data, first.address) if first.address else {}
             name = next((name for name, _ in interfaces.values()), "INTERFACE")
             step = Phrase("Alternatively, if the interface has the same name on every node, set nic:")
-            remedy += (step, *set_parameter(incident, resource, "nic", name))
-    parts, sources = _evidence(incident, attempts, "ip")
+            remedy += (step, *set_parameter(data, resource, "nic", name))
+    parts, sources = _evidence(data, attempts, "ip")
     is_proved = any(_no_route_confidence(attempt) == CERTAIN for attempt in attempts)
     return Finding(
         confidence=CERTAIN if is_proved else LIKELY,
         title=problem,
         cause=Phrase.joined(_no_route_cause(attempts)),
         parts=parts,
-        evidence=quotes(incident, sources),
+        evidence=quotes(data, sources),
         remedy=remedy,
         verify=_no_route_verify_steps(first.node, first.address),
         references=(
@@ -192,7 +192,7 @@ def _no_route_verify_steps(node: str, address: str | None) -> tuple[str, ...]:
     return step, connected_route_command(address)
 
 
-def _possible_no_route_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
+def _possible_no_route_finding(data: ClusterData, attempts: list[Attempt]) -> Finding:
     """Return the most likely reason for an address that fails to start without any message."""
     failures = [attempt.failure for attempt in attempts]
     first = attempts[0]
@@ -219,28 +219,28 @@ def _possible_no_route_finding(incident: Incident, attempts: list[Attempt]) -> F
                 " settings:",
                 on=node,
             ),
-            agent_log(incident, first.failure.resource),
+            agent_log(data, first.failure.resource),
             networking.ADDRESSES,
             networking.ROUTES,
-            *show_configuration(incident),
+            *show_configuration(data),
         ),
         verify=_no_route_verify_steps(node, first.address),
         references=("findif.sh of resource-agents: the same failure is rc 1 before 4.17 and rc 5 from then on",),
     )
-    return finding_from(incident, failures, conclusion)
+    return finding_from(data, failures, conclusion)
 
 
-def _predicted_failure_findings(incident: Incident) -> Iterator[Finding]:
+def _predicted_failure_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield warnings for addresses that would fail to start on an untried node, although another node can run them."""
-    tried = {(failure.resource, failure.node) for failure in all_failures(incident)}
-    for resource, address in address_resources(incident):
+    tried = {(failure.resource, failure.node) for failure in all_failures(data)}
+    for resource, address in address_resources(data):
         groups: dict[str, dict[str, Fault]] = {}  # by title and node
         if needs_route(resource.parameters):
-            for node in known_nodes(incident):
+            for node in known_nodes(data):
                 if (resource.id, node) in tried:
                     continue
-                for fault in start_faults(incident, resource.id, node):
-                    if fault.kind in ROUTE_FAULT_KINDS and interfaces_in_segment(incident, address).keys() - {node}:
+                for fault in start_faults(data, resource.id, node):
+                    if fault.kind in ROUTE_FAULT_KINDS and interfaces_in_segment(data, address).keys() - {node}:
                         groups.setdefault(fault.title, {})[node] = fault
         for problem, by_node in groups.items():
             nodes, faults = listed(by_node), list(by_node.values())
@@ -261,45 +261,45 @@ def _predicted_failure_findings(incident: Incident) -> Iterator[Finding]:
                 parts=tuple(dict.fromkeys(part for fault in faults for part in fault.parts[1:])),
                 resource=resource.id,
                 node=next(iter(by_node)),
-                evidence=(*quotes(incident, [resource.parameter_sources["ip"]]), *proof),
+                evidence=(*quotes(data, [resource.parameter_sources["ip"]]), *proof),
                 remedy=_fixes(faults),
                 verify=_no_route_verify_steps(nodes, address),
             )
 
 
 @rule("ipaddr2-nic-missing")
-def no_nic(incident: Incident) -> Iterator[Finding]:
+def no_nic(data: ClusterData) -> Iterator[Finding]:
     """Say that the parameter nic names an interface that the node does not have.
 
     The agent returns 6 (not configured), which is fatal for the whole cluster: nodes with the interface are not tried,
     either.
     """
-    for failures in related_failures(incident, may_be_findif):
-        if attempts := [attempt for failure in failures if lacks_nic(attempt := attempt_of(incident, failure))]:
-            yield _no_nic_finding(incident, attempts)
+    for failures in related_failures(data, may_be_findif):
+        if attempts := [attempt for failure in failures if lacks_nic(attempt := attempt_of(data, failure))]:
+            yield _no_nic_finding(data, attempts)
 
 
-def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
+def _no_nic_finding(data: ClusterData, attempts: list[Attempt]) -> Finding:
     first, failures = attempts[0], [attempt.failure for attempt in attempts]
     failed_monitors = [
         other
-        for other in all_failures(incident)
-        if monitor_found_stopped(other) and start_without_nic(incident, other) in failures
+        for other in all_failures(data)
+        if monitor_found_stopped(other) and start_without_nic(data, other) in failures
     ]
     nic = first.missing_nic or first.nic or "nic"
     confirmed_attempts = [attempt for attempt in attempts if attempt.kind == "no-interface"]
-    parts, sources = _evidence(incident, confirmed_attempts or [first._replace(fault=None)], "nic")
+    parts, sources = _evidence(data, confirmed_attempts or [first._replace(fault=None)], "nic")
     fix = _fixes([attempt.fault for attempt in confirmed_attempts if attempt.fault]) or rename_or_unset_nic_steps(
-        incident, first.failure.resource, nic
+        data, first.failure.resource, nic
     )
     if failed_monitors:
         sentence = Phrase("The interface existed earlier. The address was lost with it.")
         parts += (
             Part(Aspect.CHANGED, sentence),
-            *fact_parts(incident, [failed_facts(incident)[failed_monitors[0]]], Aspect.CHANGED),
+            *fact_parts(data, [failed_facts(data)[failed_monitors[0]]], Aspect.CHANGED),
         )
         restore = Phrase("Restore {nic} on {node}, and check the log for what removed it:", nic=nic, node=first.node)
-        fix = restore, networking.INTERFACES, journal(incident, failed_monitors[0].time_us, words=(nic,))
+        fix = restore, networking.INTERFACES, journal(data, failed_monitors[0].time_us, words=(nic,))
     problem = Phrase.counted(
         "{nodes} has no interface {nic}, which the parameter nic names",
         "{nodes} have no interface {nic}, which is set as nic",
@@ -312,9 +312,9 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
         confidence=CERTAIN if is_sure else LIKELY,
         title=failure_title(failures, problem),
         parts=parts,
-        evidence=quotes(incident, sources),
-        remedy=(*fix, *cleanup_steps(incident, failures)),
+        evidence=quotes(data, sources),
+        remedy=(*fix, *cleanup_steps(data, failures)),
         verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.fill(nic=nic)),
         references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
     )
-    return finding_from(incident, [*failed_monitors, *failures], conclusion)
+    return finding_from(data, [*failed_monitors, *failures], conclusion)

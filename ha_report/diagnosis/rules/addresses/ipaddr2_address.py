@@ -6,7 +6,7 @@ Sources: `run_send_arp()` and `run_send_ua()` of heartbeat/IPaddr2, resource-age
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import address_resources
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
@@ -41,14 +41,14 @@ _NOT_ANNOUNCED = lazy_compile(
 
 
 @rule("ipaddr2-no-static-address")
-def no_static_address(incident: Incident) -> Iterator[Finding]:
+def no_static_address(data: ClusterData) -> Iterator[Finding]:
     """Say that an address of the cluster is the only one on its interface.
 
     The agent requires a static address on the interface.  Without it, the interface has no address on the other node, so
     connected routes are missing before the start, and several cluster addresses depend on the first one.
     """
-    configured = address_resources(incident)
-    networks = [network for last in last_networks(incident) for network in networks_of(incident, last.node)]
+    configured = address_resources(data)
+    networks = [network for last in last_networks(data) for network in networks_of(data, last.node)]
     cluster_addresses = {ip_of(other) for _, other in configured}
     for resource, address in configured:
         locations = [
@@ -57,7 +57,7 @@ def no_static_address(incident: Incident) -> Iterator[Finding]:
             if (location := _location_if_only_address(network, address, cluster_addresses)) is not None
         ]
         if locations:
-            yield _only_address_finding(incident, resource, address, locations)
+            yield _only_address_finding(data, resource, address, locations)
 
 
 def _location_if_only_address(
@@ -78,7 +78,7 @@ def _location_if_only_address(
 
 
 def _only_address_finding(
-    incident: Incident, resource: ConfiguredResource, address: str, locations: list[tuple[str, str, Source]]
+    data: ClusterData, resource: ConfiguredResource, address: str, locations: list[tuple[str, str, Source]]
 ) -> Finding:
     places = listed(Phrase("{device} of {node}", device=device, node=node) for node, device, _ in locations)
     return Finding(
@@ -98,7 +98,7 @@ def _only_address_finding(
         ),
         resource=resource.id,
         node=locations[0][0],
-        evidence=quotes(incident, [*(source for _, _, source in locations), resource.parameter_sources["ip"]]),
+        evidence=quotes(data, [*(source for _, _, source in locations), resource.parameter_sources["ip"]]),
         remedy=(
             Phrase(
                 "Give the interface a static address in the same segment on each node. Otherwise, keep secondary addresses:"
@@ -116,28 +116,28 @@ def _only_address_finding(
 
 
 @rule("status-disagrees")
-def status_disagrees(incident: Incident) -> Iterator[Finding]:
+def status_disagrees(data: ClusterData) -> Iterator[Finding]:
     """Say that crm_mon shows an address started on a node that does not have it, or has it on an interface without a link.
 
     The cluster's state is as old as the last monitor.  Up to resource-agents 4.16, the monitor checks only whether the
     address exists, not whether the link is up.
     """
     snapshot = next(
-        (snapshot for snapshot in reversed(incident.snapshots) if snapshot.resources and snapshot.format != "cib"), None
+        (snapshot for snapshot in reversed(data.snapshots) if snapshot.resources and snapshot.format != "cib"), None
     )
     if snapshot is None:
         return
-    for resource, address in address_resources(incident):
+    for resource, address in address_resources(data):
         for state in snapshot.resources:
             if base_name(state.id) == resource.id and state.role == "Started" and state.node and not state.failed:
-                yield from _compare_with_network(incident, snapshot, state.node, resource, address)
+                yield from _compare_with_network(data, snapshot, state.node, resource, address)
 
 
 def _compare_with_network(
-    incident: Incident, snapshot: Snapshot, node: str, resource: ConfiguredResource, address: str
+    data: ClusterData, snapshot: Snapshot, node: str, resource: ConfiguredResource, address: str
 ) -> Iterator[Finding]:
     """Yield a finding if a node lacks the address, or has it on an interface that is down or has no carrier."""
-    if (network := _network_at_snapshot(incident, snapshot, node)) is None:
+    if (network := _network_at_snapshot(data, snapshot, node)) is None:
         return
     if assigned := network.find_address(address):
         interface = next(
@@ -149,13 +149,13 @@ def _compare_with_network(
             None,
         )
         if interface and (interface.up is False or interface.carrier is False):
-            yield _interface_down_finding(incident, snapshot, node, resource, assigned, interface)
+            yield _interface_down_finding(data, snapshot, node, resource, assigned, interface)
     elif network.is_whole and network.addresses:
-        yield _missing_address_finding(incident, snapshot, network, resource, address)
+        yield _missing_address_finding(data, snapshot, network, resource, address)
 
 
 def _interface_down_finding(
-    incident: Incident,
+    data: ClusterData,
     snapshot: Snapshot,
     node: str,
     resource: ConfiguredResource,
@@ -184,7 +184,7 @@ def _interface_down_finding(
         resource=resource.id,
         node=node,
         time=utc(snapshot.time_us),
-        evidence=(*status_line_of(incident, resource.id, node), *quotes(incident, [interface.source, assigned.source])),
+        evidence=(*status_line_of(data, resource.id, node), *quotes(data, [interface.source, assigned.source])),
         remedy=(
             Phrase("On {node}:", node=node),
             *commands,
@@ -197,24 +197,22 @@ def _interface_down_finding(
     )
 
 
-def _network_at_snapshot(incident: Incident, snapshot: Snapshot, node: str) -> NodeNetwork | None:
+def _network_at_snapshot(data: ClusterData, snapshot: Snapshot, node: str) -> NodeNetwork | None:
     """Return the network of `node` that was collected together with the snapshot."""
     folder = snapshot.file.rpartition("/")[0].rpartition("/")[0]
-    for network in networks_of(incident, node):
+    for network in networks_of(data, node):
         if network.gathering == folder and are_gathered_together([snapshot.time_us, network.time_us]):
             return network
     return None
 
 
 def _missing_address_finding(
-    incident: Incident, snapshot: Snapshot, network: NodeNetwork, resource: ConfiguredResource, address: str
+    data: ClusterData, snapshot: Snapshot, network: NodeNetwork, resource: ConfiguredResource, address: str
 ) -> Finding:
     node = network.node
-    elsewhere = [other.node for other in last_networks(incident) if other.find_address(address) and other.node != node]
-    status_lines = status_line_of(incident, resource.id, node)
-    lines = quotes(
-        incident, [assigned.source for assigned in network.addresses if assigned.scope in ("global", None)][:3]
-    )
+    elsewhere = [other.node for other in last_networks(data) if other.find_address(address) and other.node != node]
+    status_lines = status_line_of(data, resource.id, node)
+    lines = quotes(data, [assigned.source for assigned in network.addresses if assigned.scope in ("global", None)][:3])
     # A single file may lack a line, but two files that agree are a proof.
     files = {assigned.source.file for assigned in network.addresses}
     title = Phrase(
@@ -237,45 +235,45 @@ def _missing_address_finding(
         resource=resource.id,
         node=node,
         time=utc(snapshot.time_us),
-        evidence=(*status_lines, *lines, *quotes(incident, [resource.parameter_sources["ip"]])),
-        remedy=(Phrase("Let the cluster check the resource again:"), reprobe_command(incident, resource.id)),
-        verify=(Phrase("On {node}:", node=node), networking.ADDRESS_HELD.fill(ip=address), watch(incident)),
+        evidence=(*status_lines, *lines, *quotes(data, [resource.parameter_sources["ip"]])),
+        remedy=(Phrase("Let the cluster check the resource again:"), reprobe_command(data, resource.id)),
+        verify=(Phrase("On {node}:", node=node), networking.ADDRESS_HELD.fill(ip=address), watch(data)),
     )
 
 
 @rule("ipaddr2-not-announced")
-def not_announced(incident: Incident) -> Iterator[Finding]:
+def not_announced(data: ClusterData) -> Iterator[Finding]:
     """Say that an address was started but not announced to the network, so that connections can still fail.
 
     Other machines keep sending to the old node until the entry in their ARP cache expires.
     """
-    errors = distinct_events(event for event in events_of(incident, "agent-error") if "Could not send" in event.text)
+    errors = distinct_events(event for event in events_of(data, "agent-error") if "Could not send" in event.text)
     for events in grouped(errors, lambda event: (event.resource, event.node)).values():
         if match := _NOT_ANNOUNCED.search(events[0].text):
-            finding = _unannounced_finding(incident, events[0], match["rc"])
-            if announced_us := _next_start_us(incident, events[-1]):
+            finding = _unannounced_finding(data, events[0], match["rc"])
+            if announced_us := _next_start_us(data, events[-1]):
                 finding = finding._replace(claim=Claim(over_us=announced_us), remedy=(), verify=())
             yield finding
 
 
-def _next_start_us(incident: Incident, error: Event) -> int | None:
+def _next_start_us(data: ClusterData, error: Event) -> int | None:
     """Return when the node started the address again, well after the start that logged the error."""
     if error.resource is None or error.time_us is None:
         return None
-    start = next_start(incident, base_name(error.resource), error.node, error.time_us + SETTLED)
+    start = next_start(data, base_name(error.resource), error.node, error.time_us + SETTLED)
     return start.begin_us if start else None
 
 
-def _unannounced_finding(incident: Incident, event: Event, rc: str) -> Finding:
+def _unannounced_finding(data: ClusterData, event: Event, rc: str) -> Finding:
     resource = base_name(event.resource) if event.resource else Phrase("A service")
-    names = {name: value for name, value in (parameters_of(incident, resource) or {}).items() if value}
+    names = {name: value for name, value in (parameters_of(data, resource) or {}).items() if value}
     switch_steps = (
         Phrase("Switch to a program that works:"),
-        *set_parameter(incident, resource, "arp_sender", "iputils_arping"),
+        *set_parameter(data, resource, "arp_sender", "iputils_arping"),
     )
     remedy = [
         Phrase("Where {resource} runs, announce it by hand and read what the program reports:", resource=resource),
-        *expand_steps(incident, [networking.ANNOUNCE], names),
+        *expand_steps(data, [networking.ANNOUNCE], names),
     ]
     if event.resource:
         remedy += switch_steps
@@ -297,14 +295,14 @@ def _unannounced_finding(incident: Incident, event: Event, rc: str) -> Finding:
         resource=event.resource,
         node=event.node,
         time=utc(event.time_us),
-        evidence=quotes(incident, [event]),
+        evidence=quotes(data, [event]),
         remedy=tuple(remedy),
         verify=(
             Phrase(
                 "On another machine in the network, the address must resolve to the MAC address of the node that runs"
                 " it:"
             ),
-            *expand_steps(incident, [networking.NEIGHBOUR], names),
+            *expand_steps(data, [networking.NEIGHBOUR], names),
         ),
         references=("IPaddr2: arp_sender",),
     )

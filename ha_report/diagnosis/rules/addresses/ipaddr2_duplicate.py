@@ -5,7 +5,7 @@ Sources: heartbeat/IPaddr2 of resource-agents (`run_arping`, `ip_stop`).
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import (
     address_resources,
     duplicate_addresses,
@@ -40,61 +40,55 @@ _REFERENCE = "IPaddr2: an address that is up already is taken for its own, and i
 
 
 @rule("ipaddr2-duplicate-address")
-def duplicate_address(incident: Incident) -> Iterator[Finding]:
+def duplicate_address(data: ClusterData) -> Iterator[Finding]:
     """Say that an address is up on two nodes, that another host has it, or that two resources share it.
 
     Addresses that were up on both sides of a partition belong to the finding on the partition.
     """
     shared = {
-        resource.id: address for address, resources in duplicate_addresses(incident).items() for resource in resources
+        resource.id: address for address, resources in duplicate_addresses(data).items() for resource in resources
     }
-    for address, resources in duplicate_addresses(incident).items():
-        yield from _shared_address_findings(incident, address, resources)
-    for failures in related_failures(incident, lambda failure: is_address(failure) and failure.operation == "start"):
+    for address, resources in duplicate_addresses(data).items():
+        yield from _shared_address_findings(data, address, resources)
+    for failures in related_failures(data, lambda failure: is_address(failure) and failure.operation == "start"):
         collided = [
-            failure for failure in failures if _reports_collision(incident, failure) and failure.resource not in shared
+            failure for failure in failures if _reports_collision(data, failure) and failure.resource not in shared
         ]
         if collided:
-            yield _collision_finding(incident, collided)
-    for resource, address in address_resources(incident):
-        holders = _holders(incident, address)
-        is_up_twice = _is_up_twice(incident, holders) and _are_simultaneous([network for network, _ in holders])
-        if is_up_twice and resource.id not in shared and resource.id not in multi_node_resources(incident):
-            yield _up_twice_finding(incident, resource, address, holders)
+            yield _collision_finding(data, collided)
+    for resource, address in address_resources(data):
+        holders = _holders(data, address)
+        is_up_twice = _is_up_twice(data, holders) and _are_simultaneous([network for network, _ in holders])
+        if is_up_twice and resource.id not in shared and resource.id not in multi_node_resources(data):
+            yield _up_twice_finding(data, resource, address, holders)
 
 
-def _shared_address_findings(
-    incident: Incident, address: str, resources: list[ConfiguredResource]
-) -> Iterator[Finding]:
+def _shared_address_findings(data: ClusterData, address: str, resources: list[ConfiguredResource]) -> Iterator[Finding]:
     """Yield findings for the failures that a shared address caused, or a warning if there are none yet."""
     names = {resource.id for resource in resources}
     groups = list(
-        related_failures(
-            incident, lambda failure: failure.resource in names and _fits_shared_address(incident, failure)
-        )
+        related_failures(data, lambda failure: failure.resource in names and _fits_shared_address(data, failure))
     )
     for related in groups:
-        yield finding_from(incident, related, _shared_address_conclusion(incident, address, resources, related))
-    latest = next(configurations(incident), None)
+        yield finding_from(data, related, _shared_address_conclusion(data, address, resources, related))
+    latest = next(configurations(data), None)
     if not groups and latest is not None and names <= {resource.id for resource in latest.resources}:
-        yield _shared_address_risk_finding(incident, address, resources)
+        yield _shared_address_risk_finding(data, address, resources)
 
 
-def _fits_shared_address(incident: Incident, failure: Failure) -> bool:
+def _fits_shared_address(data: ClusterData, failure: Failure) -> bool:
     """Say whether a shared address can explain a failure: the other resource held the address, or removed it."""
     return monitor_found_stopped(failure) or (
-        failure.operation == "start" and not failure.timed_out and _reports_collision(incident, failure)
+        failure.operation == "start" and not failure.timed_out and _reports_collision(data, failure)
     )
 
 
 def _shared_address_conclusion(
-    incident: Incident, address: str, resources: list[ConfiguredResource], failures: list[Failure]
+    data: ClusterData, address: str, resources: list[ConfiguredResource], failures: list[Failure]
 ) -> Finding:
     """Return the conclusion; it is certain if the log has the stop of the other resource just before."""
     names = {resource.id for resource in resources}
-    stops = [
-        stop for failure in failures if (stop := preceding_address_stop(incident, failure)) and stop.resource in names
-    ]
+    stops = [stop for failure in failures if (stop := preceding_address_stop(data, failure)) and stop.resource in names]
     others = listed(resource.id for resource in resources if resource.id != failures[0].resource)
     return Finding(
         confidence=CERTAIN if stops else LIKELY,
@@ -102,11 +96,9 @@ def _shared_address_conclusion(
             failures, Phrase("{others} is configured with the same address {address}", others=others, address=address)
         ),
         cause=Phrase.joined([*(_removal_sentence(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
-        evidence=quotes(
-            incident, (*stops, *_ip_sources(resources), *(source for _, source in _holders(incident, address)))
-        ),
-        remedy=(*_change_address_steps(incident, resources), *cleanup_steps(incident, failures)),
-        verify=(*_verify_steps(address), watch(incident)),
+        evidence=quotes(data, (*stops, *_ip_sources(resources), *(source for _, source in _holders(data, address)))),
+        remedy=(*_change_address_steps(data, resources), *cleanup_steps(data, failures)),
+        verify=(*_verify_steps(address), watch(data)),
         references=(_REFERENCE,),
     )
 
@@ -130,21 +122,21 @@ def _ip_sources(resources: list[ConfiguredResource]) -> list[Source]:
     return [resource.parameter_sources["ip"] for resource in resources]
 
 
-def _holders(incident: Incident, address: str) -> list[tuple[NodeNetwork, Source]]:
+def _holders(data: ClusterData, address: str) -> list[tuple[NodeNetwork, Source]]:
     """Return the nodes that have `address`, with the lines that show it."""
-    return [(network, held.source) for network in last_networks(incident) if (held := network.find_address(address))]
+    return [(network, held.source) for network in last_networks(data) if (held := network.find_address(address))]
 
 
-def _is_up_twice(incident: Incident, holders: list[tuple[NodeNetwork, Source]]) -> bool:
-    return len(holders) > 1 and not partitions(incident) and separated_nodes(incident) is None
+def _is_up_twice(data: ClusterData, holders: list[tuple[NodeNetwork, Source]]) -> bool:
+    return len(holders) > 1 and not partitions(data) and separated_nodes(data) is None
 
 
-def _change_address_steps(incident: Incident, resources: list[ConfiguredResource]) -> tuple[str, ...]:
+def _change_address_steps(data: ClusterData, resources: list[ConfiguredResource]) -> tuple[str, ...]:
     """Return the steps to give the resources different addresses. It is not known which one is wrong."""
     last = resources[-1].id
     return (
         Phrase("Change the address of one of them, or delete one that was added by mistake:"),
-        *set_parameter(incident, last, "ip", "ADDRESS"),
+        *set_parameter(data, last, "ip", "ADDRESS"),
     )
 
 
@@ -155,10 +147,10 @@ def _verify_steps(address: str) -> tuple[str, ...]:
     )
 
 
-def _shared_address_risk_finding(incident: Incident, address: str, resources: list[ConfiguredResource]) -> Finding:
+def _shared_address_risk_finding(data: ClusterData, address: str, resources: list[ConfiguredResource]) -> Finding:
     """Return the finding about a shared address without a failure; it is an error if two nodes have the address now."""
-    holders = _holders(incident, address)
-    is_up_twice, nodes = _is_up_twice(incident, holders), listed(network.node for network, _ in holders)
+    holders = _holders(data, address)
+    is_up_twice, nodes = _is_up_twice(data, holders), listed(network.node for network, _ in holders)
     held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=nodes) if is_up_twice else ""
     return Finding(
         severity="error" if is_up_twice else "warning",
@@ -170,27 +162,27 @@ def _shared_address_risk_finding(incident: Incident, address: str, resources: li
         ),
         cause=Phrase.joined([held, _SHARED_ADDRESS]),
         resource=resources[0].id,
-        evidence=quotes(incident, [*_ip_sources(resources), *(source for _, source in holders)]),
-        remedy=_change_address_steps(incident, resources),
+        evidence=quotes(data, [*_ip_sources(resources), *(source for _, source in holders)]),
+        remedy=_change_address_steps(data, resources),
         verify=_verify_steps(address),
         references=(_REFERENCE,),
     )
 
 
-def _reports_collision(incident: Incident, failure: Failure) -> bool:
-    messages = (failure.reason, *map(agent_message, lines_of_agent(incident, failure)))
+def _reports_collision(data: ClusterData, failure: Failure) -> bool:
+    messages = (failure.reason, *map(agent_message, lines_of_agent(data, failure)))
     return any(_COLLISION.search(message) for message in messages)
 
 
-def _collision_finding(incident: Incident, failures: list[Failure]) -> Finding:
+def _collision_finding(data: ClusterData, failures: list[Failure]) -> Finding:
     first = failures[0]
     address = next(
-        (ip for resource, ip in address_resources(incident) if resource.id == first.resource), Phrase("its address")
+        (ip for resource, ip in address_resources(data) if resource.id == first.resource), Phrase("its address")
     )
-    node_networks = (network for network in last_networks(incident) if network.node == first.node)
+    node_networks = (network for network in last_networks(data) if network.node == first.node)
     names = {base_interface_name(name) for network in node_networks for name, _ in network.in_segment(address)}
     in_segment = names.pop() if len(names) == 1 else "INTERFACE"
-    nic = base_interface_name((parameters_of(incident, first.resource) or {}).get("nic", "")) or in_segment
+    nic = base_interface_name((parameters_of(data, first.resource) or {}).get("nic", "")) or in_segment
     ask_for_holder = networking.OTHER_HOLDER.fill(nic=nic, ip=address)
     conclusion = Finding(
         confidence=CERTAIN,
@@ -207,7 +199,7 @@ def _collision_finding(incident: Incident, failures: list[Failure]) -> Finding:
         remedy=(
             Phrase("Find the other host by its MAC address, and remove the IP address there:"),
             ask_for_holder,
-            *cleanup_steps(incident, failures),
+            *cleanup_steps(data, failures),
         ),
         verify=(
             Phrase("While the resource is stopped, there must be no reply:"),
@@ -215,7 +207,7 @@ def _collision_finding(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         references=("IPaddr2: run_arping; duplicate address detection of IPv6",),
     )
-    return finding_from(incident, failures, conclusion)
+    return finding_from(data, failures, conclusion)
 
 
 def _are_simultaneous(networks: list[NodeNetwork]) -> bool:
@@ -225,7 +217,7 @@ def _are_simultaneous(networks: list[NodeNetwork]) -> bool:
 
 
 def _up_twice_finding(
-    incident: Incident, resource: ConfiguredResource, address: str, holders: list[tuple[NodeNetwork, Source]]
+    data: ClusterData, resource: ConfiguredResource, address: str, holders: list[tuple[NodeNetwork, Source]]
 ) -> Finding:
     nodes = listed(network.node for network, _ in holders)
     return Finding(
@@ -240,17 +232,17 @@ def _up_twice_finding(
         resource=resource.id,
         node=holders[0][0].node,
         time=utc(holders[0][0].time_us),
-        evidence=quotes(incident, [source for _, source in holders]),
+        evidence=quotes(data, [source for _, source in holders]),
         remedy=(
             Phrase(
                 "Check where the cluster runs {resource}. Do not remove the address from that node:",
                 resource=resource.id,
             ),
-            locate(incident, resource.id),
+            locate(data, resource.id),
             Phrase(
                 "Remove it on a node only if the cluster is not running it there. This interrupts connections to that node:"
             ),
-            *remove_stray_address(incident, resource.id, address, [network for network, _ in holders]),
+            *remove_stray_address(data, resource.id, address, [network for network, _ in holders]),
         ),
         verify=_verify_steps(address),
     )

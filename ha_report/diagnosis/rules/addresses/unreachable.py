@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import address_resources
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import Address, NetworkFacts, Ping
@@ -21,22 +21,20 @@ _USUAL_INTERVAL_S = 1.0  # of ping, if it is not known
 
 
 @rule("ping-outage")
-def ping_outage(incident: Incident) -> Iterator[Finding]:
+def ping_outage(data: ClusterData) -> Iterator[Finding]:
     """Say how long pings went unanswered, judging by the missing sequence numbers.
 
     A single lost ping is an outage of about the interval between two pings, which can already break sessions.
     """
-    for file in incident.facts:
+    for file in data.facts:
         if isinstance(file.facts, NetworkFacts):
-            yield from (
-                _ping_outage_finding(incident, file.node, ping) for ping in file.facts.pings if ping.lost_sequence
-            )
+            yield from (_ping_outage_finding(data, file.node, ping) for ping in file.facts.pings if ping.lost_sequence)
 
 
-def _ping_outage_finding(incident: Incident, node: str | None, ping: Ping) -> Finding:
+def _ping_outage_finding(data: ClusterData, node: str | None, ping: Ping) -> Finding:
     interval = ping.interval_s or _USUAL_INTERVAL_S
     owner = next(
-        (resource.id for resource, address in address_resources(incident) if ip_of(address) == ip_of(ping.target)), None
+        (resource.id for resource, address in address_resources(data) if ip_of(address) == ip_of(ping.target)), None
     )
     owner_suffix = Phrase(" of {owner}", owner=owner) if owner else ""
     lost = listed(str(number) for number in ping.lost_sequence[:8])
@@ -65,7 +63,7 @@ def _ping_outage_finding(incident: Incident, node: str | None, ping: Ping) -> Fi
         cause=cause,
         resource=owner,
         node=node,
-        evidence=_ping_evidence(incident, ping),
+        evidence=_ping_evidence(data, ping),
         remedy=(
             Phrase(
                 "If such an outage is acceptable, there is nothing to do. Sessions may break when MAC and ARP tables change."
@@ -83,22 +81,22 @@ def _longest_loss(ping: Ping) -> int:
     return max(Counter(number - index for index, number in enumerate(sorted(set(ping.lost_sequence)))).values())
 
 
-def _ping_evidence(incident: Incident, ping: Ping) -> tuple[Evidence, ...]:
+def _ping_evidence(data: ClusterData, ping: Ping) -> tuple[Evidence, ...]:
     """Return the replies around the lost pings, the late replies, and the first line of the series."""
     neighbours = {number + step for number in ping.lost_sequence[:4] for step in (-1, 1)}
     sources: list[Source] = [reply.source for reply in ping.replies if reply.sequence in neighbours]
-    return quotes(incident, [*sources, *(reply.source for reply in ping.late), ping.source])
+    return quotes(data, [*sources, *(reply.source for reply in ping.late), ping.source])
 
 
 @rule("address-outside-network")
-def address_outside_network(incident: Incident) -> Iterator[Finding]:
+def address_outside_network(data: ClusterData) -> Iterator[Finding]:
     """Say that a cluster address is up on an interface whose other addresses are in another network.
 
     Other machines then most likely cannot reach it.  An interface with no other address is a valid setup.
     """
-    cluster_addresses = {ip_of(address) for _, address in address_resources(incident)}
-    for resource, address in address_resources(incident):
-        for network in last_networks(incident):
+    cluster_addresses = {ip_of(address) for _, address in address_resources(data)}
+    for resource, address in address_resources(data):
+        for network in last_networks(data):
             assigned = network.find_address(address)
             if assigned is None or assigned.prefix is None or assigned.prefix >= _HOST_PREFIX_LENGTH[assigned.family]:
                 continue
@@ -114,7 +112,7 @@ def address_outside_network(incident: Incident) -> Iterator[Finding]:
                 if base_interface_name(other.interface) == nic and other.scope != "link"
             ]
             if same_interface and not any(_is_in_network_of(address, other) for other in static_addresses):
-                yield _outside_network_finding(incident, resource.id, network.node, assigned, same_interface)
+                yield _outside_network_finding(data, resource.id, network.node, assigned, same_interface)
 
 
 def _is_in_network_of(address: str, other: Address) -> bool:
@@ -124,7 +122,7 @@ def _is_in_network_of(address: str, other: Address) -> bool:
 
 
 def _outside_network_finding(
-    incident: Incident, resource: str, node: str, assigned: Address, others: list[Address]
+    data: ClusterData, resource: str, node: str, assigned: Address, others: list[Address]
 ) -> Finding:
     networks = listed(str(network_of(address.address, address.prefix)) for address in others)
     intended = [
@@ -137,7 +135,7 @@ def _outside_network_finding(
         target = intended[0]
         cause = Phrase("This is most likely a typo for {address}. ", address=target) + cause
         step = Phrase("If {address} was meant, and no other machine has it, correct the address:", address=target)
-        remedy = step, *set_parameter(incident, resource, "ip", target)
+        remedy = step, *set_parameter(data, resource, "ip", target)
     else:
         target = assigned.address
         remedy = Phrase("Check which network the address belongs to."), networking.ADDRESSES
@@ -156,7 +154,7 @@ def _outside_network_finding(
         cause=cause,
         resource=resource,
         node=node,
-        evidence=quotes(incident, [assigned.source, *(address.source for address in others)]),
+        evidence=quotes(data, [assigned.source, *(address.source for address in others)]),
         remedy=remedy,
         verify=(Phrase("From another machine:"), networking.REACHABLE.fill(ip=target)),
     )

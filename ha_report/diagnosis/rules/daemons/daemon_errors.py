@@ -6,7 +6,7 @@ Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on la
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence, Source, base_name
 from ha_report.cluster.nodes.partitions import partitions
@@ -45,27 +45,27 @@ _MAX_SEARCHED_LINES = 400  # lines from the beginning of a file in which the out
 
 
 @rule("daemon-error", topic=Topic.MESSAGE)
-def daemon_error(incident: Incident) -> Iterator[Finding]:
+def daemon_error(data: ClusterData) -> Iterator[Finding]:
     """Say that a cluster daemon failed to start, exited or has a fault, why, and what is down as a result.
 
     The daemon's error message is enough: no operation needs to have failed.
     """
-    set_up_us = end_of_set_up(incident)
-    for problem in daemon_problems(incident):
-        if _is_explained_by_other_rule(incident, problem.names.get("resource")):
+    set_up_us = end_of_set_up(data)
+    for problem in daemon_problems(data):
+        if _is_explained_by_other_rule(data, problem.names.get("resource")):
             continue
         if problem.symptom.down != FAULT and is_during_set_up(problem.last_us, set_up_us):
             frame = FindingFrame(lambda clause: Phrase("During setup: {title}", title=clause))
-            yield _finding(incident, problem, frame)._replace(severity="notice", remedy=(), verify=())
+            yield _finding(data, problem, frame)._replace(severity="notice", remedy=(), verify=())
         else:
-            yield _adjust_for_membership(incident, problem, _finding(incident, problem, FindingFrame()))
+            yield _adjust_for_membership(data, problem, _finding(data, problem, FindingFrame()))
 
 
-def _adjust_for_membership(incident: Incident, problem: DaemonProblem, finding: Finding) -> Finding:
+def _adjust_for_membership(data: ClusterData, problem: DaemonProblem, finding: Finding) -> Finding:
     """Mark a finding as over if its node has rejoined, or downgrade it to a notice if the node stayed online."""
     first, down = problem.events[0], problem.symptom.down
-    member = membership_after(incident, problem.node, problem.last_us)
-    if down != FAULT and (back_us := rejoined_after_boot(incident, problem.node, problem.last_us)):
+    member = membership_after(data, problem.node, problem.last_us)
+    if down != FAULT and (back_us := rejoined_after_boot(data, problem.node, problem.last_us)):
         return finding._replace(claim=finding.claim._replace(over_us=back_us))
     if member is None or not (down == NODE_DOWN or (down == DAEMON_DOWN and first.program in _MEMBERSHIP_DAEMONS)):
         return finding
@@ -74,7 +74,7 @@ def _adjust_for_membership(incident: Incident, problem: DaemonProblem, finding: 
         words = {"program": first.program, "node": problem.node}
         title = Phrase(
             "{program|A daemon} on {node} reported a problem, but {state}",
-            state=online_clause(incident, member.node),
+            state=online_clause(data, member.node),
             **words,
         )
         return finding._replace(severity="notice", title=title, cause="", remedy=(), verify=())
@@ -82,74 +82,74 @@ def _adjust_for_membership(incident: Incident, problem: DaemonProblem, finding: 
     return finding._replace(claim=finding.claim._replace(over_us=member.begin_us if is_back else None))
 
 
-def _is_explained_by_other_rule(incident: Incident, resource: str | None) -> bool:
+def _is_explained_by_other_rule(data: ClusterData, resource: str | None) -> bool:
     """Say whether other rules explain the problem of a resource better, by its failed operations or by where it ran."""
     if resource is None:
         return False
     return (
-        bool(partitions(incident))
-        or any(base_name(failure.resource) == base_name(resource) for failure in failures(incident))
-        or any(running.resource == base_name(resource) for running in found_running(incident))
+        bool(partitions(data))
+        or any(base_name(failure.resource) == base_name(resource) for failure in failures(data))
+        or any(running.resource == base_name(resource) for running in found_running(data))
     )
 
 
-def _finding(incident: Incident, problem: DaemonProblem, frame: FindingFrame) -> Finding:
+def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame) -> Finding:
     symptom, first = problem.symptom, problem.events[0]
     node = problem.node or Phrase("this node")
     names = {"node": node, "writer": first.program or ""}
     names |= problem.names
     symptom_match = FoundSymptom(symptom, problem.names, agent_known=True, message=first.text)
-    card = card_fault(incident, problem.node, problem.first_us) if symptom.needs_network else None
+    card = card_fault(data, problem.node, problem.first_us) if symptom.needs_network else None
     parts = []
     if card:
         sentence = Phrase(
             "The kernel on {node|the node} reports a likely cause: {fault}.", node=problem.node, fault=card.fault
         )
         parts.append(Part(Aspect.CAUSE, sentence, card.lines))
-    concurrent_errors = [] if symptom_match.confidence == CERTAIN else [*_concurrent_error_parts(incident, problem)]
+    concurrent_errors = [] if symptom_match.confidence == CERTAIN else [*_concurrent_error_parts(data, problem)]
     proof = (*problem.events[:_MAX_QUOTED], problem.events[-1], *problem.consequences[:_MAX_QUOTED], problem.restarted)
-    evidence = quotes(incident, proof)
-    if watchdog := _watchdog_clause_and_line(incident, problem):
+    evidence = quotes(data, proof)
+    if watchdog := _watchdog_clause_and_line(data, problem):
         names["watchdog"] = watchdog[0]
         evidence += watchdog[1:]
     draft = Finding(
         severity=problem.severity,
         confidence=symptom_match.confidence,
-        parts=(*parts, *concurrent_errors, *_history_parts(incident, problem)),
+        parts=(*parts, *concurrent_errors, *_history_parts(data, problem)),
         node=problem.node,
         resource=problem.names.get("resource"),
-        claim=Claim(resources=tuple(named_resources(incident) & set(problem.names.values()))),
+        claim=Claim(resources=tuple(named_resources(data) & set(problem.names.values()))),
         time=utc(problem.first_us),
         evidence=evidence,
     )
-    trouble = from_failures.trouble_of_reports(incident, TroubleKind.DAEMON, problem.events[:_MAX_QUOTED], names)
+    trouble = from_failures.trouble_of_reports(data, TroubleKind.DAEMON, problem.events[:_MAX_QUOTED], names)
     first_steps = (
         Phrase("Start with the error of {program} on {node}.", program=error.speaker, node=names["node"])
         for error in concurrent_errors
     )
     before = card.remedy if card else tuple(first_steps)
-    return investigate_draft(incident, draft, trouble, frame._replace(before=before), symptom_match)
+    return investigate_draft(data, draft, trouble, frame._replace(before=before), symptom_match)
 
 
-def _concurrent_error_parts(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
+def _concurrent_error_parts(data: ClusterData, problem: DaemonProblem) -> Iterator[Part]:
     """Yield another program's error that began and ended together with the problem."""
-    if line := concurrent_error(incident, problem.node, problem.first_us, problem.last_us):
+    if line := concurrent_error(data, problem.node, problem.first_us, problem.last_us):
         words = {"program": line.speaker, "words": line.words}
         sentence = Phrase("Between the first and the last report, {program} logged: {words}.", **words)
-        yield Part(Aspect.SAID, sentence, quotes(incident, [line.source]), line.speaker, line.words)
+        yield Part(Aspect.SAID, sentence, quotes(data, [line.source]), line.speaker, line.words)
 
 
-def _history_parts(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
+def _history_parts(data: ClusterData, problem: DaemonProblem) -> Iterator[Part]:
     """Yield how often the problem was reported, and when the affected node rejoined."""
     if problem.last_us != problem.first_us:
         yield Part(Aspect.CAUSE, Phrase("It was reported {count} times.", count=len(problem.events)))
     if problem.restarted is not None and problem.symptom.down != FAULT:
-        absence = absence_at(incident, problem.node, problem.restarted.time_us)
+        absence = absence_at(data, problem.node, problem.restarted.time_us)
         if absence:
-            yield from end_parts([absent_facts(incident)[absence]])
+            yield from end_parts([absent_facts(data)[absence]])
 
 
-def _watchdog_clause_and_line(incident: Incident, problem: DaemonProblem) -> tuple[Phrase, Evidence] | None:
+def _watchdog_clause_and_line(data: ClusterData, problem: DaemonProblem) -> tuple[Phrase, Evidence] | None:
     """Compare sbd's longest disk latency with the watchdog timeout.
 
     Return the clause and the timeout's line, or None.
@@ -158,10 +158,10 @@ def _watchdog_clause_and_line(incident: Incident, problem: DaemonProblem) -> tup
         return None
     waits = [match for event in problem.events if (match := problem.symptom.pattern.search(event.text))]
     longest = max((int(match["seconds"]) for match in waits), default=0)
-    for file in incident.inputs:
+    for file in data.inputs:
         if file.skipped is not None or problem.node not in (None, file.node or problem.node):
             continue
-        for line in incident.quotes.matching(Source(file.path, 1), _MAX_SEARCHED_LINES, _TIMEOUT):
+        for line in data.quotes.matching(Source(file.path, 1), _MAX_SEARCHED_LINES, _TIMEOUT):
             timeout = int(_TIMEOUT.search(line.text)[1])  # type: ignore[index]  # the line matches
             words = {"seconds": longest, "timeout": timeout}
             return Phrase("{seconds} s; its watchdog resets the machine after {timeout} s", **words), line

@@ -8,7 +8,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import distinct_events, events_of, has_time, logged_during, quotes
 from ha_report.cluster.grouping import grouped
@@ -57,26 +57,23 @@ _COMMAND = lazy_compile(
 
 
 @rule("daemon-died", until_node_returns=True, repeats=True)
-def daemon_died(incident: Incident) -> Iterator[Finding]:
+def daemon_died(data: ClusterData) -> Iterator[Finding]:
     """Say that a cluster daemon crashed or was killed, and which failures and lost nodes followed from it.
 
     A daemon that died when a partition ended is part of the finding on the partition.
     """
     by_node_and_daemon: dict[tuple[str | None, str], list[Event]] = defaultdict(list)
-    for event in daemon_deaths(incident):
+    for event in daemon_deaths(data):
         by_node_and_daemon[event.writer, (event.value or "a daemon").rsplit("/", 1)[-1]].append(event)
     for (node, daemon), events in by_node_and_daemon.items():
-        if not _exited_with_known_error(incident, daemon, events):
-            yield _finding(incident, node, daemon, events)
+        if not _exited_with_known_error(data, daemon, events):
+            yield _finding(data, node, daemon, events)
 
 
-def _exited_with_known_error(incident: Incident, daemon: str, exits: list[Event]) -> bool:
+def _exited_with_known_error(data: ClusterData, daemon: str, exits: list[Event]) -> bool:
     """Say whether a daemon only exited by itself, each time with an error that daemon-error explains."""
     reports = [
-        event
-        for problem in daemon_problems(incident)
-        if problem.symptom.down == DAEMON_DOWN
-        for event in problem.events
+        event for problem in daemon_problems(data) if problem.symptom.down == DAEMON_DOWN for event in problem.events
     ]
     reported_at = {
         (event.writer, event.time_us // SECOND) for event in reports if event.program == daemon and event.time_us
@@ -87,70 +84,70 @@ def _exited_with_known_error(incident: Incident, daemon: str, exits: list[Event]
     )
 
 
-def _finding(incident: Incident, node: str | None, daemon: str, events: list[Event]) -> Finding:
-    first, deaths = events[0], [death_facts(incident)[event] for event in events]
-    related_events = [event for event in distinct_events(events_of(incident, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
+def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Event]) -> Finding:
+    first, deaths = events[0], [death_facts(data)[event] for event in events]
+    related_events = [event for event in distinct_events(events_of(data, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
              if event.writer == node and daemon in (event.value or event.text)]  # fmt: skip
-    hang_reports, failed = _hang_reports(incident, daemon, first), _failures_without_executor(incident, daemon, first)
-    losses = [episodes(incident)[departure] for departure in departures_caused_by(incident, events)][-1:]
+    hang_reports, failed = _hang_reports(data, daemon, first), _failures_without_executor(data, daemon, first)
+    losses = [episodes(data)[departure] for departure in departures_caused_by(data, events)][-1:]
     effects = [
-        *(failed_facts(incident)[failure] for failure in failed),
+        *(failed_facts(data)[failure] for failure in failed),
         *(loss.fact for loss in losses if loss.fact.id),
     ]
     is_out_of_memory = any(event.kind == "oom-kill" for event in related_events)
-    remedy = _diagnostic_steps(incident, node, daemon, first.time_us)
+    remedy = _diagnostic_steps(data, node, daemon, first.time_us)
     if all(death.how == "signal" and death.reason == _SIGKILL for death in deaths) and not hang_reports:
-        remedy = _steps_after_kill(incident, node, first.time_us, is_out_of_memory=is_out_of_memory)
+        remedy = _steps_after_kill(data, node, first.time_us, is_out_of_memory=is_out_of_memory)
     return Finding(
         confidence=CERTAIN if is_out_of_memory else CAUSE_UNKNOWN,
-        title=headline(incident, deaths[-1]),
+        title=headline(data, deaths[-1]),
         cause=Phrase.joined(_cause_sentences(node, daemon, related_events, hang_reports)),
         parts=(
-            *fact_parts(incident, effects, Aspect.IMPACT),
+            *fact_parts(data, effects, Aspect.IMPACT),
             Part(Aspect.MEANING, Phrase.joined(_respawn_sentences(daemon, related_events))),
         ),
         node=node,
         time=utc(first.time_us),
         evidence=merge_evidence(
             quotes(
-                incident,
+                data,
                 [
                     *events[:3],
                     *related_events[:3],
                     *hang_reports[:1],
                     *hang_reports[-1:],
-                    *_broken_connections(incident, first),
+                    *_broken_connections(data, first),
                 ],
             ),
-            *(result_lines(incident, failure) for failure in failed),
-            quotes(incident, (loss.departure.reports[0] for loss in losses)),
+            *(result_lines(data, failure) for failure in failed),
+            quotes(data, (loss.departure.reports[0] for loss in losses)),
         ),
         remedy=remedy,
-        claim=Claim(over_us=rejoined_after_boot(incident, node, events[-1].time_us), facts=ids_of(*deaths, *effects)),
+        claim=Claim(over_us=rejoined_after_boot(data, node, events[-1].time_us), facts=ids_of(*deaths, *effects)),
     )
 
 
 def _steps_after_kill(
-    incident: Incident, node: str | None, time_us: int | None, *, is_out_of_memory: bool
+    data: ClusterData, node: str | None, time_us: int | None, *, is_out_of_memory: bool
 ) -> tuple[str, ...]:
     if is_out_of_memory:
         return (Phrase("Find out what used up the memory{where}.", where=""),)
-    if has_kernel_log(incident, node, time_us):
+    if has_kernel_log(data, node, time_us):
         return (Phrase("Find out what killed it{where}: a person, or a watchdog.", where=""),)
     step = Phrase(
         "Find out what killed it{where}: a person, a watchdog, or the kernel because memory ran out:", where=""
     )
-    return step, kernel_log(incident, "", time_us)
+    return step, kernel_log(data, "", time_us)
 
 
-def _diagnostic_steps(incident: Incident, node: str | None, daemon: str, time_us: int | None) -> tuple[str, ...]:
-    if has_kernel_log(incident, node, time_us):  # the finding already quotes the kernel's messages
+def _diagnostic_steps(data: ClusterData, node: str | None, daemon: str, time_us: int | None) -> tuple[str, ...]:
+    if has_kernel_log(data, node, time_us):  # the finding already quotes the kernel's messages
         step = Phrase("Look for a core file of {daemon}. A newer version may contain a fix.", daemon=daemon)
         return step, system.CORE_FILES
     step = Phrase(
         "Look for a core file of {daemon} and for kernel messages. A newer version may contain a fix:", daemon=daemon
     )
-    return step, system.CORE_FILES, kernel_log(incident, "", time_us)
+    return step, system.CORE_FILES, kernel_log(data, "", time_us)
 
 
 def _cause_sentences(
@@ -177,55 +174,53 @@ def _respawn_sentences(daemon: str, related_events: list[Event]) -> Iterator[str
         yield Phrase("{daemon} was restarted.", daemon=daemon)
 
 
-def _hang_reports(incident: Incident, daemon: str, death: Event) -> list[Event]:
+def _hang_reports(data: ClusterData, daemon: str, death: Event) -> list[Event]:
     """Return the reports that the daemon was unresponsive before it died; pacemakerd kills such daemons."""
     if not has_time(death):
         return []
-    reports = logged_during(incident, death.writer, (outage_of_daemon(death)[0], death.time_us), "daemon-hung")
+    reports = logged_during(data, death.writer, (outage_of_daemon(death)[0], death.time_us), "daemon-hung")
     return [event for event in reports if event.value == daemon]
 
 
-def _broken_connections(incident: Incident, death: Event) -> list[Event]:
+def _broken_connections(data: ClusterData, death: Event) -> list[Event]:
     """Return the messages of the node's other daemons about broken connections at that time, each once."""
     if not has_time(death):
         return []
-    nearby = logged_during(incident, death.writer, outage_of_daemon(death), "unexplained")
+    nearby = logged_during(data, death.writer, outage_of_daemon(death), "unexplained")
     lines = {_NUMBER.sub("", event.text): event for event in reversed(nearby) if _BROKEN_CONNECTION.search(event.text)}
     return [*lines.values()][:_MAX_QUOTED]
 
 
-def _failures_without_executor(incident: Incident, daemon: str, death: Event) -> list[Failure]:
+def _failures_without_executor(data: ClusterData, daemon: str, death: Event) -> list[Failure]:
     """Return the operations that failed because the executor was not running."""
     if daemon not in _EXECUTORS or not has_time(death):
         return []
     meanwhile = {
-        fact.id
-        for fact in facts_during(incident, outage_of_daemon(death), FactKind.FAILED)
-        if fact.node == death.writer
+        fact.id for fact in facts_during(data, outage_of_daemon(death), FactKind.FAILED) if fact.node == death.writer
     }
-    failed = (failure for failure, fact in failed_facts(incident).items() if fact.id in meanwhile)
+    failed = (failure for failure, fact in failed_facts(data).items() if fact.id in meanwhile)
     return [failure for failure in failed if failure.first.status in _NO_EXECUTOR_STATUSES]
 
 
 @rule("daemon-killed-by-agent")
-def killed_by_agent(incident: Incident) -> Iterator[Finding]:
+def killed_by_agent(data: ClusterData) -> Iterator[Finding]:
     """Say that an agent sent a signal to daemons of the cluster, which terminated the cluster software on its node."""
-    signals = [event for event in distinct_events(events_of(incident, "process-signalled")) if event.resource]
-    hits = [(event, daemon, proof) for event in signals for daemon, proof in _signalled_daemons(incident, event)]
+    signals = [event for event in distinct_events(events_of(data, "process-signalled")) if event.resource]
+    hits = [(event, daemon, proof) for event in signals for daemon, proof in _signalled_daemons(data, event)]
     for (resource, _), hits_of_agent in grouped(hits, lambda hit: (hit[0].resource, hit[0].writer)).items():
         if resource:
-            yield _killed_by_agent_finding(incident, resource, hits_of_agent)
+            yield _killed_by_agent_finding(data, resource, hits_of_agent)
 
 
-def _signalled_daemons(incident: Incident, signal: Event) -> Iterator[tuple[str, Event | None]]:
+def _signalled_daemons(data: ClusterData, signal: Event) -> Iterator[tuple[str, Event | None]]:
     """Yield the daemons among the processes that got the signal, by the command in the line or by what they logged."""
     if (command := _COMMAND.search(signal.text)) is not None:
         yield command["daemon"], None
         return
     numbers = {int(number) for number in re.findall(r"\d+", signal.value_text)}
-    nearby = incident.event_rows
+    nearby = data.event_rows
     if has_time(signal):
-        nearby = logged_during(incident, signal.writer, outage_of_daemon(signal), "signal-caught")
+        nearby = logged_during(data, signal.writer, outage_of_daemon(signal), "signal-caught")
     events_by_daemon = {
         event.program: event
         for event in nearby
@@ -234,12 +229,12 @@ def _signalled_daemons(incident: Incident, signal: Event) -> Iterator[tuple[str,
     yield from events_by_daemon.items()
 
 
-def _killed_by_agent_finding(incident: Incident, resource: str, hits: list[tuple[Event, str, Event | None]]) -> Finding:
+def _killed_by_agent_finding(data: ClusterData, resource: str, hits: list[tuple[Event, str, Event | None]]) -> Finding:
     signal = hits[0][0]
     node = signal.writer or Phrase("the node")
     name = base_name(resource)
     daemons = listed(dict.fromkeys(daemon for _, daemon, _ in hits))
-    parameters = parameters_of(incident, name) or {}
+    parameters = parameters_of(data, name) or {}
     return Finding(
         confidence=CERTAIN,
         title=Phrase(
@@ -258,14 +253,14 @@ def _killed_by_agent_finding(incident: Incident, resource: str, hits: list[tuple
         node=signal.writer,
         resource=name,
         time=utc(signal.time_us),
-        evidence=quotes(incident, [event for hit in hits[:4] for event in (hit[0], hit[2]) if event is not None]),
+        evidence=quotes(data, [event for hit in hits[:4] for event in (hit[0], hit[2]) if event is not None]),
         remedy=(
             Phrase("Let the agent kill only processes that have files open below the mount point:"),
-            *set_parameter(incident, name, "force_unmount", "safe"),
+            *set_parameter(data, name, "force_unmount", "safe"),
             Phrase("Check what is using it on {node}:", node=node),
             system.USERS_OF_MOUNT.fill(directory=parameters.get("directory")),
             Phrase("Start the cluster on {node} again, if it is not running:", node=node),
-            start_cluster(incident),
+            start_cluster(data),
         ),
         references=("ocf:heartbeat:Filesystem, parameter force_unmount: safe is there from resource-agents 3.9.6 on",),
     )

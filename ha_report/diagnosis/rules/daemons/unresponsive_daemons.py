@@ -5,7 +5,7 @@ Source: bundle-files.md for the manifest.
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import collected_nodes, machine_facts
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import CollectedNode, RunningProcess
@@ -27,61 +27,57 @@ _ITEMS_BY_DAEMON = {
 
 
 @rule("daemon-unanswering")
-def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
+def daemon_unanswering(data: ClusterData) -> Iterator[Finding]:
     """Say that a cluster daemon is frozen, or did not respond on a node while the logs were being collected."""
-    frozen = list(_frozen_daemon_findings(incident))
+    frozen = list(_frozen_daemon_findings(data))
     yield from frozen
-    for node in collected_nodes(incident):
+    for node in collected_nodes(data):
         if any(finding.node == node.name for finding in frozen):
             continue  # the other daemons wait for it
         pacemaker_items = _ITEMS_BY_DAEMON["pacemaker-based"] + _ITEMS_BY_DAEMON["pacemaker-fenced"]
-        if has_stopped_cluster(incident, node.name) and any(
-            name.startswith(pacemaker_items) for name in node.unanswered
-        ):
+        if has_stopped_cluster(data, node.name) and any(name.startswith(pacemaker_items) for name in node.unanswered):
             continue  # Pacemaker does not run there, so it is the host that is slow
         slow = tuple(f"{node.name}/{name}" for name in node.unanswered)
-        if any(snapshot.nodes and snapshot.file.endswith(slow) for snapshot in incident.snapshots):
+        if any(snapshot.nodes and snapshot.file.endswith(slow) for snapshot in data.snapshots):
             continue  # a command that timed out still produced output, so the host is just slow
         hung = {
             daemon: [name for name in node.unanswered if name.startswith(prefixes)]
             for daemon, prefixes in _ITEMS_BY_DAEMON.items()
         }
         if daemons := [daemon for daemon, items in hung.items() if items]:
-            yield _unresponsive_finding(incident, node, daemons, [name for items in hung.values() for name in items])
+            yield _unresponsive_finding(data, node, daemons, [name for items in hung.values() for name in items])
 
 
-def _frozen_daemon_findings(incident: Incident) -> Iterator[Finding]:
+def _frozen_daemon_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the daemons that a list of processes shows in the state T (ps(1))."""
-    for node, facts in machine_facts(incident):
+    for node, facts in machine_facts(data):
         for process in facts.processes:
             if process.is_stopped and process.name in CLUSTER_DAEMONS:
-                yield _frozen_finding(incident, process.host or node, process)
+                yield _frozen_finding(data, process.host or node, process)
 
 
-def _frozen_finding(incident: Incident, node: str | None, process: RunningProcess) -> Finding:
+def _frozen_finding(data: ClusterData, node: str | None, process: RunningProcess) -> Finding:
     where = node or Phrase("the node")
     return Finding(
         confidence=CERTAIN,
         title=Phrase("{daemon} is not responding on {node}: its process is frozen", daemon=process.name, node=where),
         cause=Phrase("A signal (SIGSTOP) or a debugger has stopped the process."),
         node=node,
-        evidence=quotes(incident, [process.source]),
+        evidence=quotes(data, [process.source]),
         remedy=(
             Phrase("Check the daemon's state on {node} (T means stopped, D means waiting for I/O):", node=where),
             cluster_daemons.DAEMON_STATE.fill(daemon=process.name),
             Phrase("Quit the debugger, or resume the process. The cluster may then move resources or fence the node:"),
             cluster_daemons.CONTINUE_PROCESS.fill(pid=str(process.pid)).on(node),
         ),
-        verify=(Phrase("This must respond immediately on {node}:", node=where), watch(incident)),
+        verify=(Phrase("This must respond immediately on {node}:", node=where), watch(data)),
     )
 
 
-def _unresponsive_finding(incident: Incident, node: CollectedNode, daemons: list[str], items: list[str]) -> Finding:
-    lines = [
-        event for event in events_of(incident, "daemon-hung") if event.writer == node.name and event.value in daemons
-    ]
+def _unresponsive_finding(data: ClusterData, node: CollectedNode, daemons: list[str], items: list[str]) -> Finding:
+    lines = [event for event in events_of(data, "daemon-hung") if event.writer == node.name and event.value in daemons]
     parts = [Part(Aspect.OPEN, Phrase("The daemon is hung, or the host is overloaded."))]
-    if is_node_up(incident, node.name):
+    if is_node_up(data, node.name):
         parts.append(Part(Aspect.MEANING, Phrase("As long as the node is a member, the cluster may wait for it.")))
     return Finding(
         confidence=CAUSE_UNKNOWN if lines else LIKELY,
@@ -95,11 +91,11 @@ def _unresponsive_finding(incident: Incident, node: CollectedNode, daemons: list
         cause=Phrase("While the logs were being collected, these commands timed out: {items}.", items=listed(items)),
         parts=tuple(parts),
         node=node.name,
-        evidence=quotes(incident, [*lines[:3], node.source]),
+        evidence=quotes(data, [*lines[:3], node.source]),
         remedy=(
             Phrase("Check the daemon's state on {node} (T means stopped, D means waiting for I/O):", node=node.name),
             system.CLUSTER_PROCESSES,
             Phrase("If it does not recover, restart Pacemaker on that node. This moves its resources away."),
         ),
-        verify=(Phrase("This must respond immediately on {node}:", node=node.name), watch(incident)),
+        verify=(Phrase("This must respond immediately on {node}:", node=node.name), watch(data)),
     )

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of, resource_of
 from ha_report.cluster.event_lookups import events_of, has_time_and_node, logged_during, quotes
 from ha_report.cluster.model.timed_event import NodeEvent
@@ -23,26 +23,26 @@ _RESULT_KINDS = ("fencing-device-result", "fencing-result")
 
 
 @rule("wrong-node-fenced", topic=Topic.FENCING)
-def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
+def wrong_node_fenced(data: ClusterData) -> Iterator[Finding]:
     """Say that a fence device fenced a healthy node because pcmk_host_map maps the target to that node's plug."""
-    for device in fence_devices(incident):
-        plugs = host_map(parameters_of(incident, device) or {})
-        if hit := next(_misdirected_fencings(incident, device, plugs), None):
-            yield _finding(incident, device, plugs, *hit)
+    for device in fence_devices(data):
+        plugs = host_map(parameters_of(data, device) or {})
+        if hit := next(_misdirected_fencings(data, device, plugs), None):
+            yield _finding(data, device, plugs, *hit)
 
 
 def _misdirected_fencings(
-    incident: Incident, device: str, plugs: dict[str, str]
+    data: ClusterData, device: str, plugs: dict[str, str]
 ) -> Iterator[tuple[NodeEvent, Departure]]:
     """Yield each successful fencing after which a different node was lost, together with that loss."""
     if not plugs:
         return
-    writers = dict.fromkeys(event.writer for event in events_of(incident, *_RESULT_KINDS))
+    writers = dict.fromkeys(event.writer for event in events_of(data, *_RESULT_KINDS))
     if not writers:
         return
-    for victim, episode in episodes(incident).items():
+    for victim, episode in episodes(data).items():
         results = (
-            event for node in writers for event in logged_during(incident, node, reset_span(episode), *_RESULT_KINDS)
+            event for node in writers for event in logged_during(data, node, reset_span(episode), *_RESULT_KINDS)
         )
         successes = [
             result for result in results if fencing_succeeded(result) or (result.rc == 0 and result.value == device)
@@ -54,8 +54,8 @@ def _misdirected_fencings(
                 yield result, victim
 
 
-def _finding(incident: Incident, name: str, plugs: dict[str, str], result: NodeEvent, loss: Departure) -> Finding:
-    target, victim, device = result.node, loss.node, resource_of(incident, name)
+def _finding(data: ClusterData, name: str, plugs: dict[str, str], result: NodeEvent, loss: Departure) -> Finding:
+    target, victim, device = result.node, loss.node, resource_of(data, name)
     words = {"target": target, "victim": victim, "device": name, "plug": plugs[target]}
     map_source = device.parameter_sources.get(_HOST_MAP) if device else None
     return Finding(
@@ -63,31 +63,31 @@ def _finding(incident: Incident, name: str, plugs: dict[str, str], result: NodeE
         title=Phrase("Fencing {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
         cause=Phrase('The map has "{target}:{plug}", and {device} reported success.', **words),
         parts=(
-            *fact_parts(incident, [episodes(incident)[loss].fact]),
+            *fact_parts(data, [episodes(data)[loss].fact]),
             Part(Aspect.MEANING, Phrase("A node that this device reports as fenced may still be running.")),
         ),
         node=victim,
         time=utc(min(result.time_us, loss.time_us)),
         claim=Claim(nodes=(victim, target)),
-        evidence=quotes(incident, [map_source, result, loss.reports[0]]),
+        evidence=quotes(data, [map_source, result, loss.reports[0]]),
         remedy=(
             Phrase("Make sure that {target} is really off, or that it runs no resources.", target=target),
-            *_correction_steps(incident, name, plugs),
+            *_correction_steps(data, name, plugs),
         ),
         verify=(
             Phrase("Each node must be mapped to the plug of its own machine."),
-            *list_fence_plugs(incident, name),
+            *list_fence_plugs(data, name),
         ),
     )
 
 
-def _correction_steps(incident: Incident, name: str, plugs: dict[str, str]) -> Iterator[str]:
+def _correction_steps(data: ClusterData, name: str, plugs: dict[str, str]) -> Iterator[str]:
     """Yield the steps to correct the map, with the exact value if the plugs are just the node names mixed up."""
     if set(plugs) == set(plugs.values()):
         yield Phrase(
             "Give each node the plug that matches its name. The cluster can then fence an unclean node at once:"
         )
-        yield from set_parameter(incident, name, _HOST_MAP, ";".join(f"{node}:{node}" for node in plugs))
+        yield from set_parameter(data, name, _HOST_MAP, ";".join(f"{node}:{node}" for node in plugs))
     else:
         yield Phrase("Correct pcmk_host_map of {device}. These are its plugs:", device=name)
-        yield from list_fence_plugs(incident, name)
+        yield from list_fence_plugs(data, name)

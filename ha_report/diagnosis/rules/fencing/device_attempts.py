@@ -5,7 +5,7 @@ With fencing levels, the cluster tries several devices in turn.
 
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.event_lookups import END_OF_TIME, logged_during, time_or_end
 from ha_report.cluster.model.core import Event
@@ -56,19 +56,19 @@ class DeviceAttempt(NamedTuple):
         )
 
 
-def device_attempts(incident: Incident, fencing: Fencing) -> list[DeviceAttempt]:
+def device_attempts(data: ClusterData, fencing: Fencing) -> list[DeviceAttempt]:
     """Return an attempt for each failed device, in the order in which they were tried.
 
     If the logs name no device, return a single attempt.
     """
-    device_failures = [failure for failure in failures(incident) if failure.is_fence_device]
+    device_failures = [failure for failure in failures(data) if failure.is_fence_device]
     only_failed_device = None
     if len({failure.resource for failure in device_failures}) == 1:
         only_failed_device = device_failures[0].resource
-    devices = fencing.devices or [device_for(incident, fencing.node) or only_failed_device]
+    devices = fencing.devices or [device_for(data, fencing.node) or only_failed_device]
     return [
         _attempt(
-            incident,
+            data,
             fencing,
             device,
             tuple(failure for failure in device_failures if device in (None, failure.resource)),
@@ -78,32 +78,30 @@ def device_attempts(incident: Incident, fencing: Fencing) -> list[DeviceAttempt]
 
 
 def _attempt(
-    incident: Incident, fencing: Fencing, device: str | None, device_failures: tuple[Failure, ...]
+    data: ClusterData, fencing: Fencing, device: str | None, device_failures: tuple[Failure, ...]
 ) -> DeviceAttempt:
     answers, lines, timed_out = fencing.device_lines, fencing.agent_lines, fencing.timed_out
     if len(fencing.devices) > 1:
         answers = tuple(answer for answer in answers if answer.value == device)
-        lines = tuple(line for line in lines if _device_of_line(incident, fencing, line) == device)
+        lines = tuple(line for line in lines if _device_of_line(data, fencing, line) == device)
         timed_out = any(_TIMED_OUT.search(answer.text) for answer in answers)
-    lines = lines or tuple(event for failure in device_failures for event in fence_agent_messages_of(incident, failure))
+    lines = lines or tuple(event for failure in device_failures for event in fence_agent_messages_of(data, failure))
     writer = next((event.writer for event in (*lines, *answers) if event.writer), fencing.fenced_by)
     reasons = [
         *(failure.reason for failure in device_failures),
         *(result.reason for result in fencing.results if fencing.is_from_status_only),
     ]
-    trouble = from_failures.trouble_of_fencing(incident, lines, device, writer, fencing.node, reasons)
-    if not (has_device_error(incident, trouble) or device_failures or timed_out):
-        trouble = from_failures.trouble_of_fencing(
-            incident, give_up_events(incident, fencing), device, writer, fencing.node
-        )
+    trouble = from_failures.trouble_of_fencing(data, lines, device, writer, fencing.node, reasons)
+    if not (has_device_error(data, trouble) or device_failures or timed_out):
+        trouble = from_failures.trouble_of_fencing(data, give_up_events(data, fencing), device, writer, fencing.node)
     return DeviceAttempt(fencing, device, answers, failures=device_failures, trouble=trouble, timed_out=timed_out)
 
 
-def _device_of_line(incident: Incident, fencing: Fencing, line: Event) -> str | None:
+def _device_of_line(data: ClusterData, fencing: Fencing, line: Event) -> str | None:
     """Return the device whose agent wrote a line.  Of several with the same agent, it is the one that answered next."""
     program = agent_or_device_of(line)
     matching_devices = [
-        name for name in fencing.devices if program and program in (name, agent_type(agent_of(incident, name)))
+        name for name in fencing.devices if program and program in (name, agent_type(agent_of(data, name)))
     ]
     if len(matching_devices) == 1:
         return matching_devices[0]
@@ -124,28 +122,28 @@ def _is_later(event: Event, other: Event) -> bool:
     return time_or_end(event) >= time_or_end(other)
 
 
-def give_up_events(incident: Incident, fencing: Fencing) -> list[Event]:
+def give_up_events(data: ClusterData, fencing: Fencing) -> list[Event]:
     """Return the lines in which the controller gave up on a fencing."""
-    failed = failure_of_fencing(incident, fencing)
+    failed = failure_of_fencing(data, fencing)
     writers = dict.fromkeys(result.writer for result in fencing.results)
     span = failed.span if failed else None
-    events = (event for node in writers for event in logged_during(incident, node, span, "fencing-given-up"))
+    events = (event for node in writers for event in logged_during(data, node, span, "fencing-given-up"))
     return [event for event in events if event.node == fencing.node]
 
 
-def stated_reason(incident: Incident, attempt: DeviceAttempt) -> str | None:
+def stated_reason(data: ClusterData, attempt: DeviceAttempt) -> str | None:
     """Return the reason that the cluster and the device give; None if there is none."""
     device, fencing, reason = attempt.device, attempt.fencing, device_error(attempt.trouble)
     if reason is not None:
         return _quote_device(device, reason)
-    test_agent = test_only_agent_type(incident, device)
+    test_agent = test_only_agent_type(data, device)
     if test_agent:
         return Phrase(
             "a fence device of type {agent} is meant for testing, and cannot fence a node that is down",
             agent=test_agent,
         )
     earlier_failure = attempt.earlier_failure
-    if device and earlier_failure is not None and not device_has_worked(incident, device):
+    if device and earlier_failure is not None and not device_has_worked(data, device):
         return Phrase(
             "the {operation} of its fence device {device} had already failed",
             device=device,

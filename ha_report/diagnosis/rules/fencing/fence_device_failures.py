@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import partial
 
 from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
 from ha_report.cluster.model.core import Event, OcfRc, Source
@@ -65,48 +65,46 @@ _PLUGIN_RC_MEANINGS: dict[int | None, str] = {
 }
 
 
-def broken_device_findings(incident: Incident, covered: Collection[int]) -> Iterator[Finding]:
+def broken_device_findings(data: ClusterData, covered: Collection[int]) -> Iterator[Finding]:
     """Yield a finding for each fence device whose start or monitor failed, except the failures in `covered`."""
     for related in related_failures(
-        incident, lambda failure: failure.is_fence_device and id(failure) not in covered, whole=True
+        data, lambda failure: failure.is_fence_device and id(failure) not in covered, whole=True
     ):
-        if related[0].timed_out and (stop := corosync_stop_before(incident, related[0])):
-            yield finding_from(incident, related, _lost_fencer_finding(incident, related, stop))
+        if related[0].timed_out and (stop := corosync_stop_before(data, related[0])):
+            yield finding_from(data, related, _lost_fencer_finding(data, related, stop))
         else:
-            yield from findings_on(incident, related, partial(_broken_device_finding, incident))
+            yield from findings_on(data, related, partial(_broken_device_finding, data))
 
 
-def _steps_to_restart_cluster(incident: Incident, node: str, failure: Failure) -> Iterator[str]:
-    if node in resource_location(incident, failure.resource).running or has_booted_since(
-        incident, node, failure.time_us
-    ):
+def _steps_to_restart_cluster(data: ClusterData, node: str, failure: Failure) -> Iterator[str]:
+    if node in resource_location(data, failure.resource).running or has_booted_since(data, node, failure.time_us):
         return
     yield Phrase(
         "If another node can take over, restart the cluster on {node}. This interrupts what runs there:", node=node
     )
-    yield stop_cluster(incident, node)
-    yield start_cluster(incident).on(node)
+    yield stop_cluster(data, node)
+    yield start_cluster(data).on(node)
 
 
-def _lost_fencer_finding(incident: Incident, failures: list[Failure], stop: Fact) -> Finding:
+def _lost_fencer_finding(data: ClusterData, failures: list[Failure], stop: Fact) -> Finding:
     """Return the finding for a timeout after corosync was stopped under Pacemaker, for which the device is not to blame."""
     node = stop.node or Phrase("the node")
     return Finding(
         confidence=LIKELY,
         title=Phrase(
             "{cause}, and the fence device {device} then timed out",
-            cause=headline(incident, stop),
+            cause=headline(data, stop),
             device=failures[0].resource,
         ),
         cause=Phrase("The executor outlives the other daemons, and its connection to the fencer can stay broken."),
-        evidence=quotes(incident, stop.sources),
-        remedy=tuple(_steps_to_restart_cluster(incident, node, failures[-1])),
+        evidence=quotes(data, stop.sources),
+        remedy=tuple(_steps_to_restart_cluster(data, node, failures[-1])),
         claim=Claim(stated=(stop.id,)),
     )
 
 
-def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Finding:
-    first, trouble = failures[0], from_failures.trouble_of_failure(incident, failures[0])
+def _broken_device_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+    first, trouble = failures[0], from_failures.trouble_of_failure(data, failures[0])
     if first.timed_out:
         result = Phrase("it did not answer in time")
     else:
@@ -116,29 +114,29 @@ def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Findi
     risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
     remedy: list[str] = []
     if slow_disk:
-        remedy += _sbd_disk_steps(incident, first)
+        remedy += _sbd_disk_steps(data, first)
     else:
-        remedy += device_repair_steps(incident, first.resource)
+        remedy += device_repair_steps(data, first.resource)
     if first.timed_out and not first.agent:
-        remedy += _sbd_disk_steps(incident, first)
-    remedy += cleanup_steps(incident, failures)
+        remedy += _sbd_disk_steps(data, first)
+    remedy += cleanup_steps(data, failures)
     return Finding(
         confidence=CAUSE_UNKNOWN if words else LIKELY,
         title=words or result,
         claim=Claim(basis=Basis.QUOTED if words else Basis.NONE),
         cause=_SBD_DISK_UNRESPONSIVE if slow_disk else "",
-        parts=(Part(Aspect.MEANING, risk),) if _may_be_broken(incident, failures) else (),
-        evidence=quotes(incident, trouble.reports[:3]),
+        parts=(Part(Aspect.MEANING, risk),) if _may_be_broken(data, failures) else (),
+        evidence=quotes(data, trouble.reports[:3]),
         remedy=tuple(remedy),
     )
 
 
-def _may_be_broken(incident: Incident, failures: list[Failure]) -> bool:
+def _may_be_broken(data: ClusterData, failures: list[Failure]) -> bool:
     """Say whether a device may still be broken: it has neither restarted where it failed, nor fenced a node since."""
     last_us = max(microseconds(time) if (time := failure.operations[-1].time) else END_OF_TIME for failure in failures)
-    later = facts_during(incident, (last_us, END_OF_TIME), FactKind.DEVICE_TRIED)
+    later = facts_during(data, (last_us, END_OF_TIME), FactKind.DEVICE_TRIED)
     has_fenced = any(tried.detail == failures[0].resource and tried.how == "succeeded" for tried in later)
-    return not has_fenced and any(from_failures.trouble_of_failure(incident, failure).lasts for failure in failures)
+    return not has_fenced and any(from_failures.trouble_of_failure(data, failure).lasts for failure in failures)
 
 
 # external/sbd of cluster-glue and fence_sbd read the header of each disk with `sbd -d ... list` or `dump`.
@@ -148,44 +146,44 @@ _SBD_DISK_UNRESPONSIVE = Phrase(
 )
 
 
-def _sbd_disk_steps(incident: Incident, failure: Failure) -> Iterator[str]:
+def _sbd_disk_steps(data: ClusterData, failure: Failure) -> Iterator[str]:
     """Yield the steps to find the disk of SBD that does not answer."""
     yield Phrase(
         "With SBD, check on {node} that each disk responds immediately, and check the paths to it:",
         node=failure.node or Phrase("the node"),
     )
-    parameters = parameters_at(incident, failure.resource, failure.time_us) or {}
+    parameters = parameters_at(data, failure.resource, failure.time_us) or {}
     yield from of_devices.SBD_SLOTS.for_each_disk({"devices": "DEVICES", **parameters})
     yield system.ISCSI_SESSIONS
     yield system.DISK_PATHS
 
 
-def standalone_error_findings(incident: Incident) -> Iterator[Finding]:
+def standalone_error_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield a finding for each fence agent that reports an error without a known failed operation of its device."""
-    failed_agents = {failure.agent_type for failure in failures(incident) if failure.is_fence_device}
+    failed_agents = {failure.agent_type for failure in failures(data) if failure.is_fence_device}
     if None in failed_agents:
         return
     groups: dict[tuple[str | None, str | None], list[Event]] = {}
-    for event in (_with_agent_name(incident, event) for event in fence_agent_messages(incident)):
-        if agent_or_device_of(event) not in failed_agents and not _worked_later(incident, event):
+    for event in (_with_agent_name(data, event) for event in fence_agent_messages(data)):
+        if agent_or_device_of(event) not in failed_agents and not _worked_later(data, event):
             groups.setdefault((agent_or_device_of(event), event.writer), []).append(event)
     for (program, node), lines in groups.items():
-        yield from _agent_error_findings(incident, program, node, lines)
+        yield from _agent_error_findings(data, program, node, lines)
 
 
-def _with_agent_name(incident: Incident, statement: Event) -> Event:
+def _with_agent_name(data: ClusterData, statement: Event) -> Event:
     """Add the agent's name to terminal output, taken from the command a few lines above."""
     if statement.kind != "fence-agent-output" or agent_or_device_of(statement) is not None:
         return statement
-    above = incident.quotes.around(Source(statement.file, statement.line), _COMMAND_SEARCH_LINES, 0)
+    above = data.quotes.around(Source(statement.file, statement.line), _COMMAND_SEARCH_LINES, 0)
     agent_names = [match[0] for line in above if (match := _AGENT.search(line.text))]
     return statement._replace(value=agent_names[-1]) if agent_names else statement
 
 
-def _worked_later(incident: Incident, statement: Event) -> bool:
+def _worked_later(data: ClusterData, statement: Event) -> bool:
     """Say whether the device worked soon after an error, as after a retry."""
-    names = (*fence_devices(incident), agent_or_device_of(statement))
-    for event in results_after(incident, statement):
+    names = (*fence_devices(data), agent_or_device_of(statement))
+    for event in results_after(data, statement):
         if event.kind == "fencing-result":
             if fencing_succeeded(event):
                 return True
@@ -195,82 +193,82 @@ def _worked_later(incident: Incident, statement: Event) -> bool:
 
 
 def _agent_error_findings(
-    incident: Incident, program: str | None, node: str | None, lines: list[Event]
+    data: ClusterData, program: str | None, node: str | None, lines: list[Event]
 ) -> Iterator[Finding]:
-    device, request = _device_of(incident, program), _pending_request(incident)
-    trouble, target = from_failures.trouble_of_fencing(incident, lines, device, node), request and request.node
-    if not has_device_error(incident, trouble):
+    device, request = _device_of(data, program), _pending_request(data)
+    trouble, target = from_failures.trouble_of_fencing(data, lines, device, node), request and request.node
+    if not has_device_error(data, trouble):
         return
     summary: str
     if request:
         summary = Phrase("{node} most likely could not be fenced", node=target)
     else:
-        summary = _error_title(incident, device, program)
+        summary = _error_title(data, device, program)
     where = Phrase(" on {nodes}", nodes=node) if node and not request else ""
 
     def title_for(why: str | None) -> str:
         return Phrase("{title}{where}: {why}", title=summary, where=where, why=why)
 
     # A log with results of operations would also have the failure.
-    has_operation_results = any(event.writer == node for event in events_of(incident, "operation-result"))
-    confirm = tuple(confirm_off(incident, target)) if target else ()
+    has_operation_results = any(event.writer == node for event in events_of(data, "operation-result"))
+    confirm = tuple(confirm_off(data, target)) if target else ()
     draft = Finding(
         severity="warning" if has_operation_results else "error",
         confidence=LIKELY,
         title=title_for(device_error(trouble)),
-        parts=tuple(_unknown_result_parts(incident, target)),
+        parts=tuple(_unknown_result_parts(data, target)),
         resource=device,
         node=target or node,
         time=utc((request or lines[0]).time_us),
-        evidence=quotes(incident, [*trouble.reports[:3], request]),
-        remedy=(*device_repair_steps(incident, device, target), *confirm),
-        verify=(fence_devices_now(incident), watch(incident)),
+        evidence=quotes(data, [*trouble.reports[:3], request]),
+        remedy=(*device_repair_steps(data, device, target), *confirm),
+        verify=(fence_devices_now(data), watch(data)),
     )
-    yield with_explanation(incident, draft, trouble, title_for, confirm)._replace(confidence=LIKELY)
+    yield with_explanation(data, draft, trouble, title_for, confirm)._replace(confidence=LIKELY)
 
 
-def _error_title(incident: Incident, device: str | None, program: str | None) -> str:
+def _error_title(data: ClusterData, device: str | None, program: str | None) -> str:
     if device:
-        agent = agent_type(agent_of(incident, device)) or program
+        agent = agent_type(agent_of(data, device)) or program
         return Phrase("The fence device {device} ({agent|a fence agent}) reports an error", device=device, agent=agent)
     return Phrase("The fence agent {agent|} reports an error", agent=program)
 
 
-def _unknown_result_parts(incident: Incident, target: str | None) -> Iterator[Part]:
+def _unknown_result_parts(data: ClusterData, target: str | None) -> Iterator[Part]:
     if target is None:
         sentence = Phrase("These files do not show which operation failed, or whether the device has worked since.")
         yield Part(Aspect.MEANING, sentence)
         return
-    yield from fact_parts(incident, facts_of_node(incident, target, FactKind.FENCING_REQUESTED)[:1], Aspect.IMPACT)
+    yield from fact_parts(data, facts_of_node(data, target, FactKind.FENCING_REQUESTED)[:1], Aspect.IMPACT)
     yield Part(Aspect.MEANING, Phrase("These files do not show the result of the fencing."))
-    yield awaiting_fencing_part(incident, target)
+    yield awaiting_fencing_part(data, target)
 
 
-def _pending_request(incident: Incident) -> Event | None:
+def _pending_request(data: ClusterData) -> Event | None:
     """Return the first fencing request, if all requests are for one node and no result is known."""
-    requests = [event for event in events_of(incident, "fencing-requested", "fencing-delegated") if event.node]
-    if len({event.node for event in requests}) != 1 or fencings(incident):
+    requests = [event for event in events_of(data, "fencing-requested", "fencing-delegated") if event.node]
+    if len({event.node for event in requests}) != 1 or fencings(data):
         return None
     return requests[0]
 
 
-def _device_of(incident: Incident, program: str | None) -> str | None:
+def _device_of(data: ClusterData, program: str | None) -> str | None:
     """Return the device that a line names, or the only one of that agent."""
-    devices = fence_devices(incident)
+    devices = fence_devices(data)
     if program in devices:
         return program
-    matching = [device for device in devices if program in (None, agent_type(agent_of(incident, device)))]
+    matching = [device for device in devices if program in (None, agent_type(agent_of(data, device)))]
     return matching[0] if len(matching) == 1 else None
 
 
-def failed_unfencing_findings(incident: Incident) -> Iterator[Finding]:
+def failed_unfencing_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
-    for event in distinct_events(events_of(incident, "unfencing-failed")):
-        reports = (line for line in fence_agent_messages_before(incident, event) if line.writer in (event.node, None))
-        yield _unfencing_finding(incident, event, from_failures.trouble_of_fencing(incident, reports, None, event.node))
+    for event in distinct_events(events_of(data, "unfencing-failed")):
+        reports = (line for line in fence_agent_messages_before(data, event) if line.writer in (event.node, None))
+        yield _unfencing_finding(data, event, from_failures.trouble_of_fencing(data, reports, None, event.node))
 
 
-def _unfencing_finding(incident: Incident, event: Event, trouble: Trouble) -> Finding:
+def _unfencing_finding(data: ClusterData, event: Event, trouble: Trouble) -> Finding:
     def title_for(why: str | None) -> str:
         return Phrase("{node} could not be unfenced: {why}", node=event.node, why=why)
 
@@ -284,11 +282,11 @@ def _unfencing_finding(incident: Incident, event: Event, trouble: Trouble) -> Fi
         parts=(Part(Aspect.CAUSE, summary), Part(Aspect.MEANING, impact)),
         node=event.node,
         time=utc(event.time_us),
-        evidence=quotes(incident, [event, *trouble.reports[:2]]),
-        remedy=(Phrase("Check which devices the cluster can use, and what they report:"), fence_devices_now(incident)),
-        verify=(watch(incident),),
+        evidence=quotes(data, [event, *trouble.reports[:2]]),
+        remedy=(Phrase("Check which devices the cluster can use, and what they report:"), fence_devices_now(data)),
+        verify=(watch(data),),
     )
-    return with_explanation(incident, draft, trouble, title_for, ())
+    return with_explanation(data, draft, trouble, title_for, ())
 
 
 def device_error(trouble: Trouble) -> str | None:
@@ -305,38 +303,38 @@ def device_error(trouble: Trouble) -> str | None:
     return clearest_message(messages)
 
 
-def has_device_error(incident: Incident, trouble: Trouble) -> bool:
+def has_device_error(data: ClusterData, trouble: Trouble) -> bool:
     """Say whether a device gave any reason."""
-    return bool(device_error(trouble) or symptom_for(incident, trouble))
+    return bool(device_error(trouble) or symptom_for(data, trouble))
 
 
-def device_repair_steps(incident: Incident, device: str | None, target: str | None = None) -> tuple[str, ...]:
+def device_repair_steps(data: ClusterData, device: str | None, target: str | None = None) -> tuple[str, ...]:
     """Return generic repair steps for a device whose error matches no symptom, read-only steps first."""
     if device == CMAN_RELAY_AGENT:
-        return cman_relay_steps(incident)
+        return cman_relay_steps(data)
     if device is None:
         first = Phrase(
             "Check the address and credentials of the fence device, and the network to it. List the devices:"
         )
-        return first, fence_devices_now(incident)
+        return first, fence_devices_now(data)
     first = Phrase(
         "Check the address and credentials of the fence device {device}, and the network to it.", device=device
     )
-    return first, *try_fence_device(incident, device, target)
+    return first, *try_fence_device(data, device, target)
 
 
 def with_explanation(
-    incident: Incident, draft: Finding, trouble: Trouble, title_for: Callable[[str], str], after: Iterable[str]
+    data: ClusterData, draft: Finding, trouble: Trouble, title_for: Callable[[str], str], after: Iterable[str]
 ) -> Finding:
     """Investigate a device's error and complete the draft. `after` are the steps that follow the repair."""
     identify_step = Phrase("Find out which device it is, and replace DEVICE below with its name:")
-    before = () if trouble.resource else (identify_step, fence_devices_now(incident))
+    before = () if trouble.resource else (identify_step, fence_devices_now(data))
     frame = FindingFrame(title_for, before, tuple(after))
-    return investigate_draft(incident, draft, trouble, frame)
+    return investigate_draft(data, draft, trouble, frame)
 
 
-def test_only_agent_type(incident: Incident, device: str | None) -> str | None:
+def test_only_agent_type(data: ClusterData, device: str | None) -> str | None:
     """Return the type of the device, or of all devices, if it is only for tests and cannot fence a node that is down."""
-    devices = [device] if device else fence_devices(incident)
-    types = {agent_type(agent_of(incident, name)) for name in devices}
+    devices = [device] if device else fence_devices(data)
+    types = {agent_type(agent_of(data, name)) for name in devices}
     return next(iter(types), None) if types and types <= TEST_ONLY_AGENTS else None

@@ -7,7 +7,7 @@ agents/mpath/fence_mpath.py of fence-agents, which remove a node's key from the 
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Event
@@ -39,53 +39,53 @@ _STAYS_STOPPED = Part(Aspect.MEANING, Phrase("Pacemaker then stops itself and do
 
 
 @rule("fenced-alive", until_node_returns=True, repeats=True, follows_fencing=True)
-def fenced_alive(incident: Incident) -> Iterator[Finding]:
+def fenced_alive(data: ClusterData) -> Iterator[Finding]:
     """Say that a node was notified of its own fencing while it was running, and that its cluster has been stopped since.
 
     Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
-    for notice, fact in notice_facts(incident).items():
+    for notice, fact in notice_facts(data).items():
         if notice.boot:
-            finding = _early_rejoin_finding(incident, notice.line, notice.boot)
+            finding = _early_rejoin_finding(data, notice.line, notice.boot)
         else:
-            finding = _finding(incident, notice)
-        yield finding._replace(title=headline(incident, fact), claim=Claim(facts=ids_of(fact)))
+            finding = _finding(data, notice)
+        yield finding._replace(title=headline(data, fact), claim=Claim(facts=ids_of(fact)))
 
 
-def _early_rejoin_finding(incident: Incident, event: Event, boot: Boot) -> Finding:
+def _early_rejoin_finding(data: ClusterData, event: Event, boot: Boot) -> Finding:
     words = {"node": boot.node, "by": event.value or Phrase("another node")}
     return Finding(
         confidence=CERTAIN,
         cause=Phrase("It was notified that {by} had fenced it only after its boot.", **words),
-        parts=(*fact_parts(incident, [fact_of_boot(incident, boot)]), _STAYS_STOPPED),
+        parts=(*fact_parts(data, [fact_of_boot(data, boot)]), _STAYS_STOPPED),
         node=boot.node,
         time=utc(event.time_us),
-        evidence=quotes(incident, [event, boot.source]),
+        evidence=quotes(data, [event, boot.source]),
         remedy=(
-            *_restart_steps(incident, boot.node),
-            *_steps_to_end_standby(incident, boot.node),
-            *_steps_to_delay_corosync(incident),
+            *_restart_steps(data, boot.node),
+            *_steps_to_end_standby(data, boot.node),
+            *_steps_to_delay_corosync(data),
         ),
     )
 
 
-def _restart_steps(incident: Incident, node: str | None) -> Iterator[str]:
-    if not (node and incident.snapshots and is_node_up(incident, node)):
+def _restart_steps(data: ClusterData, node: str | None) -> Iterator[str]:
+    if not (node and data.snapshots and is_node_up(data, node)):
         yield Phrase("Start the cluster on {nodes}:", nodes=node or Phrase("a node"))
-        yield start_cluster(incident).on(node)
+        yield start_cluster(data).on(node)
 
 
-def _steps_to_end_standby(incident: Incident, node: str) -> Iterator[str]:
-    if any(member.name == node and "standby" in member.lowercase_state for member in incident.nodes):
+def _steps_to_end_standby(data: ClusterData, node: str) -> Iterator[str]:
+    if any(member.name == node and "standby" in member.lowercase_state for member in data.nodes):
         yield Phrase("Take {node} out of standby when it is ready:", node=node)
-        yield from node_command(incident, "unstandby", node)
+        yield from node_command(data, "unstandby", node)
 
 
-def _steps_to_delay_corosync(incident: Incident) -> Iterator[str]:
+def _steps_to_delay_corosync(data: ClusterData) -> Iterator[str]:
     """Yield the steps for a delay that outlasts both timeouts; by default, consensus is 1.2 times token."""
     from ha_report.diagnosis.checks.cluster import corosync_number, token_ms  # noqa: PLC0415 - logs alone need no checks
 
-    token = token_ms(incident)
+    token = token_ms(data)
     if token is None:
         yield Phrase(
             "Delay the start of corosync (ExecStartPre=/bin/sleep) by more than token plus consensus in corosync.conf,"
@@ -94,36 +94,36 @@ def _steps_to_delay_corosync(incident: Incident) -> Iterator[str]:
         yield cluster_daemons.COROSYNC_TIMES
         return
     yield Phrase("Delay the start of corosync, so that the other nodes first declare the node lost:")
-    seconds = round((token + (corosync_number(incident, "totem.consensus") or 1.2 * token)) / 1000) + _MARGIN_S
+    seconds = round((token + (corosync_number(data, "totem.consensus") or 1.2 * token)) / 1000) + _MARGIN_S
     longer = [f"TimeoutStartSec={2 * seconds}"] if seconds + _MARGIN_S > _START_TIMEOUT_S else []
     for setting in (f"ExecStartPre=/bin/sleep {seconds}", *longer):
         command = units.ADD_SETTING.fill(folder="/etc/systemd/system/corosync.service.d", setting=setting)
         yield command.on(Phrase("each node"))
 
 
-def _storage_device(incident: Incident, event: Event, activity: Event) -> str | None:
+def _storage_device(data: ClusterData, event: Event, activity: Event) -> str | None:
     """Return the device if it only cuts a node off from the disks and does not control its power."""
     if activity.kind in ("fence-eligible", "fencing-device-result"):
         device = activity.value
     else:
-        device = device_for(incident, event.writer or "")
+        device = device_for(data, event.writer or "")
     if device is None:
         return None
-    agent = agent_type(agent_of(incident, device))
+    agent = agent_type(agent_of(data, device))
     return device if agent in STORAGE_AGENTS else None
 
 
-def _finding(incident: Incident, notice: FencingNotice) -> Finding:
+def _finding(data: ClusterData, notice: FencingNotice) -> Finding:
     event, fencing, activity = notice.line, notice.fencing, notice.activity
     node = event.writer or Phrase("a node")
-    storage_device = _storage_device(incident, event, activity) if activity else None
-    start = tuple(_restart_steps(incident, event.writer))
-    verify: tuple[str, ...] = (watch(incident),)
+    storage_device = _storage_device(data, event, activity) if activity else None
+    start = tuple(_restart_steps(data, event.writer))
+    verify: tuple[str, ...] = (watch(data),)
     if activity:
-        remedy = *_remedy(incident, node, storage_device), *start
+        remedy = *_remedy(data, node, storage_device), *start
         verify = Phrase("The uptime shows whether the device powered it off:"), system.UPTIME, *verify
     else:
-        remedy = *start, *_prevention_steps(incident)
+        remedy = *start, *_prevention_steps(data)
     success = next(filter(fencing_succeeded, fencing.results), None) if fencing else None
     return Finding(
         confidence=CERTAIN if storage_device else CAUSE_UNKNOWN,
@@ -134,7 +134,7 @@ def _finding(incident: Incident, notice: FencingNotice) -> Finding:
         parts=tuple(_parts(fencing, storage_device, kept_running=activity is not None)),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=quotes(incident, [activity, event, success]),
+        evidence=quotes(data, [activity, event, success]),
         remedy=remedy,
         verify=verify,
     )
@@ -169,14 +169,14 @@ def _parts(fencing: Fencing | None, storage_device: str | None, *, kept_running:
         yield Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=fencing.client))
 
 
-def _remedy(incident: Incident, node: str, storage_device: str | None) -> Iterator[str]:
-    device = device_for(incident, node)
+def _remedy(data: ClusterData, node: str, storage_device: str | None) -> Iterator[str]:
+    device = device_for(data, node)
     if not storage_device:
         yield Phrase("Check which device fenced it, and whether the device's plug belongs to {node}:", node=node)
-        yield fencing_history(incident)
+        yield fencing_history(data)
         if device:
-            yield from try_fence_device(incident, device, node)
-    if storage_device or not (device and agent_of(incident, device)):
+            yield from try_fence_device(data, device, node)
+    if storage_device or not (device and agent_of(data, device)):
         yield Phrase(
             "If a node should reboot when it is fenced, use a device that controls its power, or let the watchdog"
             " daemon run fence_scsi_check_hardreboot (fence_mpath_check_hardreboot) on each node. Check what is"
@@ -185,7 +185,7 @@ def _remedy(incident: Incident, node: str, storage_device: str | None) -> Iterat
         yield system.WATCHDOG_SCRIPTS
 
 
-def _prevention_steps(incident: Incident) -> Iterator[str]:
+def _prevention_steps(data: ClusterData) -> Iterator[str]:
     """Yield the steps to avoid a repeat, for each way in which the device may work."""
     yield Phrase("Check when the node last booted:")
     yield system.UPTIME
@@ -194,4 +194,4 @@ def _prevention_steps(incident: Incident) -> Iterator[str]:
         " its disks."
     )
     yield Phrase("If it was rebooted, corosync started too early.")
-    yield from _steps_to_delay_corosync(incident)
+    yield from _steps_to_delay_corosync(data)

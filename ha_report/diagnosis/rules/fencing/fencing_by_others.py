@@ -6,7 +6,7 @@ handler: the shell answers 126 for a program that cannot be run, and 127 for one
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import Event
@@ -22,22 +22,22 @@ CMAN_RELAY_AGENT = "fence_pcmk"  # the agent with which cman asks Pacemaker to f
 _EXIT_NOT_FOUND = "127"
 
 
-def cman_relay_steps(incident: Incident) -> tuple[str, ...]:
+def cman_relay_steps(data: ClusterData) -> tuple[str, ...]:
     """Return the steps to find out why Pacemaker did not fence a node for cman."""
     return (
         Phrase(
             "fence_pcmk only passes the request on to Pacemaker, so there is nothing to repair in it. Check whether"
             " Pacemaker has a fence device for the node, and why it failed. Without a device, configure one:"
         ),
-        fence_devices_now(incident),
-        fencing_history(incident),
+        fence_devices_now(data),
+        fencing_history(data),
     )
 
 
-def broken_handler_events(incident: Incident) -> list[Event]:
+def broken_handler_events(data: ClusterData) -> list[Event]:
     """Return the reports of DRBD that it could not run its handler fence-peer, one for each node."""
     by_node: dict[str | None, Event] = {}
-    for event in distinct_events(events_of(incident, "drbd-handler-broken")):
+    for event in distinct_events(events_of(data, "drbd-handler-broken")):
         if event.reason == "fence-peer":
             by_node.setdefault(event.writer, event)
     return list(by_node.values())
@@ -62,10 +62,10 @@ def steps_to_repair_handler() -> Iterator[str]:
     yield storage.DRBD_CONFIGURATION.fill()
 
 
-def broken_handler_findings(incident: Incident) -> Iterator[Finding]:
+def broken_handler_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield findings for broken fence-peer handlers that are not part of a failed fencing."""
     impact = Phrase("Until the peer is fenced or outdated, DRBD may stop all writes, or refuse to become primary.")
-    for event in broken_handler_events(incident):
+    for event in broken_handler_events(data):
         yield Finding(
             confidence=CERTAIN,
             title=Phrase(
@@ -76,24 +76,19 @@ def broken_handler_findings(incident: Incident) -> Iterator[Finding]:
             parts=(Part(Aspect.MEANING, impact),),
             node=event.writer,
             time=utc(event.time_us),
-            evidence=quotes(incident, [event]),
+            evidence=quotes(data, [event]),
             remedy=tuple(steps_to_repair_handler()),
             verify=(Phrase("All nodes must be connected, and all disks UpToDate:"), storage.DRBD_STATE),
         )
 
 
-def targets_unknown_node(incident: Incident, fencing: Fencing) -> bool:
+def targets_unknown_node(data: ClusterData, fencing: Fencing) -> bool:
     """Say whether an administrator tried to fence a node that the status output does not list."""
-    has_status = any(snapshot.nodes and snapshot.format != "cib" for snapshot in incident.snapshots)
-    return (
-        has_status
-        and fencing.client is not None
-        and not fencing.succeeded
-        and fencing.node not in known_nodes(incident)
-    )
+    has_status = any(snapshot.nodes and snapshot.format != "cib" for snapshot in data.snapshots)
+    return has_status and fencing.client is not None and not fencing.succeeded and fencing.node not in known_nodes(data)
 
 
-def unknown_node_finding(incident: Incident, fencing: Fencing) -> Finding:
+def unknown_node_finding(data: ClusterData, fencing: Fencing) -> Finding:
     """Return the finding for an attempt to fence a nonexistent node."""
     return Finding(
         severity="warning",
@@ -105,15 +100,15 @@ def unknown_node_finding(incident: Incident, fencing: Fencing) -> Finding:
             "An administrator requested it with {program}. The nodes are {nodes}. The name may belong to a fence"
             " device, a virtual machine or a removed node.",
             program=fencing.client,
-            nodes=listed(known_nodes(incident)),
+            nodes=listed(known_nodes(data)),
         ),
         time=utc(fencing.begin_us),
-        evidence=quotes(incident, fencing.results[:2]),
+        evidence=quotes(data, fencing.results[:2]),
         remedy=(
             Phrase(
                 "To test fencing, use a node name as crm_mon shows it. The entry stays in the history until you clean"
                 " it up:"
             ),
-            fencing_history(incident),
+            fencing_history(data),
         ),
     )

@@ -5,7 +5,7 @@ Sources: daemons/fenced of Pacemaker 1.1 to 3.0, stonithd of 1.0, fence-agents' 
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, fencing_option
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.nodes.fence_devices import agent_or_device_of, device_has_worked
@@ -76,7 +76,7 @@ _AGENTS_EXPECTED_TO_FAIL = ("fence_kdump", "external/kdumpcheck", "fence_heurist
 
 
 @rule("fencing-failed", topic=Topic.FENCING, until_node_returns=True, repeats=True)
-def fencing_failed(incident: Incident) -> Iterator[Finding]:
+def fencing_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that a node could not be fenced, or a fence device does not work, and why.
 
     Until a lost node is fenced, the cluster cannot start its resources on other nodes.
@@ -84,116 +84,114 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
     covered: set[int] = set()
     failed_fencings = [
         fencing
-        for fencing in fencings(incident)
-        if _failure_fact(incident, fencing) and (fencing.succeeded or not fencing.no_device)
+        for fencing in fencings(data)
+        if _failure_fact(data, fencing) and (fencing.succeeded or not fencing.no_device)
     ]
-    unknown_targets = [fencing for fencing in failed_fencings if targets_unknown_node(incident, fencing)]
-    yield from (unknown_node_finding(incident, fencing) for fencing in unknown_targets)
+    unknown_targets = [fencing for fencing in failed_fencings if targets_unknown_node(data, fencing)]
+    yield from (unknown_node_finding(data, fencing) for fencing in unknown_targets)
     for fencing in [fencing for fencing in failed_fencings if fencing not in unknown_targets]:
-        attempts = device_attempts(incident, fencing)
-        finding = _failed_fencing_finding(incident, attempts)
+        attempts = device_attempts(data, fencing)
+        finding = _failed_fencing_finding(data, attempts)
         if finding.claim.over_us is None:
-            covered.update(map(id, _device_failures(incident, attempts)))
+            covered.update(map(id, _device_failures(data, attempts)))
         yield finding
-    yield from broken_device_findings(incident, covered)
-    yield from _still_off_findings(incident)
-    yield from failed_unfencing_findings(incident)
+    yield from broken_device_findings(data, covered)
+    yield from _still_off_findings(data)
+    yield from failed_unfencing_findings(data)
     if not any(_is_unresolved(fencing) for fencing in failed_fencings):
-        yield from broken_handler_findings(incident)
-    if not (failed_fencings or events_of(incident, "unfencing-failed")):
-        yield from standalone_error_findings(incident)
+        yield from broken_handler_findings(data)
+    if not (failed_fencings or events_of(data, "unfencing-failed")):
+        yield from standalone_error_findings(data)
 
 
 def _is_unresolved(fencing: Fencing) -> bool:
     return not fencing.succeeded and not fencing.is_from_status_only
 
 
-def _still_off_findings(incident: Incident) -> Iterator[Finding]:
+def _still_off_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes that were fenced but not switched on again.
 
     For a reboot, fence agents report that as a success (`fence_action()` of lib/fencing.py), as the node is safely off.
     """
-    for fencing in fencings(incident):
+    for fencing in fencings(data):
         lines = [event for event in fencing.agent_lines if "waiting to power ON" in event.text]
-        if fencing.succeeded and lines and not is_online(incident, fencing.node):
-            fenced = fact_of_fencing(incident, fencing)
+        if fencing.succeeded and lines and not is_online(data, fencing.node):
+            fenced = fact_of_fencing(data, fencing)
             yield Finding(
                 severity="warning",
                 confidence=LIKELY,
                 title=Phrase(
                     "{fencing} but not powered back on: it may still be off",
-                    fencing=state_headline(incident, [fenced._replace(others=())]),
+                    fencing=state_headline(data, [fenced._replace(others=())]),
                 ),
                 claim=Claim(stated=ids_of(fenced)),
                 cause=Phrase("The device did not confirm in time that the machine was back on."),
                 node=fencing.node,
                 time=utc(fencing.end_us),
-                evidence=quotes(incident, [*lines[:2], fencing.results[0]]),
+                evidence=quotes(data, [*lines[:2], fencing.results[0]]),
                 remedy=(Phrase("Check whether {node} is running, and power it on if it is not.", node=fencing.node),),
             )
 
 
-def _failure_fact(incident: Incident, fencing: Fencing) -> Fact | None:
+def _failure_fact(data: ClusterData, fencing: Fencing) -> Fact | None:
     """Return the fact that a fencing failed, or that one of its levels did before the next one succeeded."""
-    if failed := failure_of_fencing(incident, fencing):
+    if failed := failure_of_fencing(data, fencing):
         return failed
     for answer in fencing.device_lines:
         agents: set[str | None] = set(map(agent_or_device_of, fencing.agent_lines))
         if answer.value:
-            agents.add(agent_type(agent_of(incident, answer.value)))
+            agents.add(agent_type(agent_of(data, answer.value)))
         agents.discard(None)
         if agents and agents.isdisjoint(_AGENTS_EXPECTED_TO_FAIL):
-            tried = facts_during(incident, (answer.time_us or 0, answer.time_us or 0), FactKind.DEVICE_TRIED)
+            tried = facts_during(data, (answer.time_us or 0, answer.time_us or 0), FactKind.DEVICE_TRIED)
             return next((fact for fact in tried if fact.node == fencing.node and fact.how == "failed"), None)
     return None
 
 
-def _device_failures(incident: Incident, attempts: list[DeviceAttempt]) -> list[Failure]:
+def _device_failures(data: ClusterData, attempts: list[DeviceAttempt]) -> list[Failure]:
     """Return the failed starts and monitors of the devices that were tried.
 
     If the node was not fenced, include the failures of all other fence devices.
     """
     tried_failures = [failure for attempt in attempts for failure in attempt.failures]
-    others = (
-        failure for failure in failures(incident) if failure.is_fence_device and not attempts[0].fencing.succeeded
-    )
+    others = (failure for failure in failures(data) if failure.is_fence_device and not attempts[0].fencing.succeeded)
     return list(dict.fromkeys((*tried_failures, *others)))
 
 
-def _failed_fencing_finding(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
+def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt]) -> Finding:
     """Return the finding about a failed fencing: the verdict on each device, and what the node is waiting for."""
     fencing = attempts[0].fencing
-    failed = _failure_fact(incident, fencing) or fact_of_fencing(incident, fencing)
-    device_findings = [_device_finding(incident, attempt) for attempt in attempts]
+    failed = _failure_fact(data, fencing) or fact_of_fencing(data, fencing)
+    device_findings = [_device_finding(data, attempt) for attempt in attempts]
     finding = device_findings[0] if len(device_findings) == 1 else _combine_levels(device_findings)
-    absence = absence_at(incident, fencing.node, fencing.begin_us)
+    absence = absence_at(data, fencing.node, fencing.begin_us)
     loss = absence.departure if absence and absence.onset is not Onset.REQUEST else None
-    sources = [*give_up_events(incident, fencing)[:1], *fencing.results[:1]]
-    parts = [*finding.parts, *_circumstance_parts(incident, attempts, failed)]
+    sources = [*give_up_events(data, fencing)[:1], *fencing.results[:1]]
+    parts = [*finding.parts, *_circumstance_parts(data, attempts, failed)]
     if loss:
         sources += [loss.reports[0], *loss.proof[:1]]
-        parts += fact_parts(incident, [episodes(incident)[loss].fact])
-    broken = (line for failure in _device_failures(incident, attempts) for line in result_lines(incident, failure))
+        parts += fact_parts(data, [episodes(data)[loss].fact])
+    broken = (line for failure in _device_failures(data, attempts) for line in result_lines(data, failure))
     return finding._replace(
-        severity=_severity(incident, fencing, failed),
-        title=with_reason(describe_start(incident, [failed._replace(occurrences=1)], None).text, finding.title),
+        severity=_severity(data, fencing, failed),
+        title=with_reason(describe_start(data, [failed._replace(occurrences=1)], None).text, finding.title),
         parts=tuple(parts),
         node=fencing.node,
         time=utc(fencing.begin_us),
-        evidence=(*merge_evidence(finding.evidence, quotes(incident, sources)), *merge_evidence(broken)),
+        evidence=(*merge_evidence(finding.evidence, quotes(data, sources)), *merge_evidence(broken)),
         remedy=(
             *finding.remedy,
-            *(step for step in _steps_after_repair(incident, fencing, failed) if step not in finding.remedy),
+            *(step for step in _steps_after_repair(data, fencing, failed) if step not in finding.remedy),
         ),
-        claim=finding.claim._replace(facts=ids_of(failed), over_us=fencing_wait_end_us(incident, fencing)),
+        claim=finding.claim._replace(facts=ids_of(failed), over_us=fencing_wait_end_us(data, fencing)),
     )
 
 
-def _device_finding(incident: Incident, attempt: DeviceAttempt) -> Finding:
+def _device_finding(data: ClusterData, attempt: DeviceAttempt) -> Finding:
     """Return why one device failed, and how to repair it.  The title is only the clause about the cause."""
-    device, trouble, why = attempt.device, attempt.trouble, stated_reason(incident, attempt)
-    is_for_tests = not has_device_error(incident, trouble) and test_only_agent_type(incident, device)
-    after = tuple(_longer_timeout_steps(incident, attempt))
+    device, trouble, why = attempt.device, attempt.trouble, stated_reason(data, attempt)
+    is_for_tests = not has_device_error(data, trouble) and test_only_agent_type(data, device)
+    after = tuple(_longer_timeout_steps(data, attempt))
     if why is None or device is None:
         confidence = LIKELY
     elif is_for_tests:
@@ -201,17 +199,17 @@ def _device_finding(incident: Incident, attempt: DeviceAttempt) -> Finding:
     else:
         confidence = CAUSE_UNKNOWN
     if is_for_tests:
-        repair = tuple(add_fence_devices(incident))
+        repair = tuple(add_fence_devices(data))
     else:
-        repair = tuple(device_repair_steps(incident, device, attempt.fencing.node))
+        repair = tuple(device_repair_steps(data, device, attempt.fencing.node))
     draft = Finding(
         confidence=confidence,
         title=why or "",
-        parts=tuple(_earlier_failure_parts(incident, attempt)),
+        parts=tuple(_earlier_failure_parts(data, attempt)),
         resource=device,
-        evidence=quotes(incident, [*trouble.reports[:2], *attempt.answers[:1]]),
+        evidence=quotes(data, [*trouble.reports[:2], *attempt.answers[:1]]),
         remedy=(*repair, *after),
-        verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(incident)),
+        verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(data)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
     if device == CMAN_RELAY_AGENT:
@@ -222,7 +220,7 @@ def _device_finding(incident: Incident, attempt: DeviceAttempt) -> Finding:
             return Phrase("{why} ({device})", device=device, why=clause)
         return clause
 
-    device_finding = with_explanation(incident, draft, trouble, title_for, after)
+    device_finding = with_explanation(data, draft, trouble, title_for, after)
     return device_finding._replace(remedy=tuple(dict.fromkeys(device_finding.remedy)))
 
 
@@ -263,60 +261,58 @@ def _remedy_naming_device(device_finding: Finding) -> tuple[str, ...]:
     return Phrase("Repair {device}. {step}", device=device_finding.resource, step=first), *others
 
 
-def _severity(incident: Incident, fencing: Fencing, failed: Fact) -> str:
+def _severity(data: ClusterData, fencing: Fencing, failed: Fact) -> str:
     """Return the severity.  Once nothing waits for the fencing, it is no error, unless it was a test of the device."""
     if fencing.succeeded:
-        if fencing.is_from_status_only and is_online(incident, fencing.node):
+        if fencing.is_from_status_only and is_online(data, fencing.node):
             return "notice"
         return "warning"
     if not (failed.lasts or fencing.client):
         return "warning"
-    may_be_up = is_online(incident, fencing.node) or not _is_state_known(incident, fencing.node)
+    may_be_up = is_online(data, fencing.node) or not _is_state_known(data, fencing.node)
     return "warning" if fencing.is_from_status_only and may_be_up else "error"
 
 
-def _is_state_known(incident: Incident, name: str) -> bool:
+def _is_state_known(data: ClusterData, name: str) -> bool:
     """Say whether a status output shows a node's state; an excerpt may omit it."""
-    return any(node.name == name and node.state for node in incident.nodes)
+    return any(node.name == name and node.state for node in data.nodes)
 
 
-def _earlier_failure_parts(incident: Incident, attempt: DeviceAttempt) -> Iterator[Part]:
-    if attempt.earlier_failure is not None and not (attempt.device and device_has_worked(incident, attempt.device)):
-        yield from fact_parts(incident, [failed_facts(incident)[attempt.earlier_failure]])
+def _earlier_failure_parts(data: ClusterData, attempt: DeviceAttempt) -> Iterator[Part]:
+    if attempt.earlier_failure is not None and not (attempt.device and device_has_worked(data, attempt.device)):
+        yield from fact_parts(data, [failed_facts(data)[attempt.earlier_failure]])
 
 
-def _circumstance_parts(incident: Incident, attempts: list[DeviceAttempt], failed: Fact) -> Iterator[Part]:
+def _circumstance_parts(data: ClusterData, attempts: list[DeviceAttempt], failed: Fact) -> Iterator[Part]:
     """Yield the other failed devices, who requested the fencing, and what is blocked until it succeeds."""
     fencing, tried = attempts[0].fencing, {failure for attempt in attempts for failure in attempt.failures}
-    if others := listed(failure.resource for failure in _device_failures(incident, attempts) if failure not in tried):
+    if others := listed(failure.resource for failure in _device_failures(data, attempts) if failure not in tried):
         yield Part(Aspect.CAUSE, Phrase("These fence devices also failed: {devices}.", devices=others))
     if fencing.client:
         yield Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=fencing.client))
     if _is_unresolved(fencing):
-        for handler in broken_handler_events(incident):
-            yield Part(Aspect.CAUSE, broken_handler_sentence(handler), quotes(incident, [handler]))
+        for handler in broken_handler_events(data):
+            yield Part(Aspect.CAUSE, broken_handler_sentence(handler), quotes(data, [handler]))
     if failed.occurrences == 1:  # else the impact says how often, and when
-        yield from fact_parts(incident, [failed], Aspect.IMPACT)
+        yield from fact_parts(data, [failed], Aspect.IMPACT)
     if failed.kind is FactKind.DEVICE_TRIED:
-        yield from fact_parts(incident, [fact_of_fencing(incident, fencing)], Aspect.IMPACT)
-    elif failed.lasts and not is_online(incident, fencing.node):
-        is_fencing_needed = lasting_absence(incident, fencing.node) or not (
-            fencing.client or fencing.is_from_status_only
-        )
+        yield from fact_parts(data, [fact_of_fencing(data, fencing)], Aspect.IMPACT)
+    elif failed.lasts and not is_online(data, fencing.node):
+        is_fencing_needed = lasting_absence(data, fencing.node) or not (fencing.client or fencing.is_from_status_only)
         if is_fencing_needed:
-            yield awaiting_fencing_part(incident, fencing.node)
+            yield awaiting_fencing_part(data, fencing.node)
 
 
-def _longer_timeout_steps(incident: Incident, attempt: DeviceAttempt) -> Iterator[str]:
+def _longer_timeout_steps(data: ClusterData, attempt: DeviceAttempt) -> Iterator[str]:
     if attempt.device and attempt.timed_out:
         yield Phrase("If it is merely slow, give it more time, and set stonith-timeout to more than that:")
-        waited = fencing_option(incident, "timeout")[1] or ""
-        yield from allow_more_time(incident, attempt.device, "pcmk_reboot_timeout", "120s", waited)
+        waited = fencing_option(data, "timeout")[1] or ""
+        yield from allow_more_time(data, attempt.device, "pcmk_reboot_timeout", "120s", waited)
 
 
-def _steps_after_repair(incident: Incident, fencing: Fencing, failed: Fact) -> Iterator[str]:
-    if _is_unresolved(fencing) and broken_handler_events(incident):
+def _steps_after_repair(data: ClusterData, fencing: Fencing, failed: Fact) -> Iterator[str]:
+    if _is_unresolved(fencing) and broken_handler_events(data):
         yield from steps_to_repair_handler()
     if failed.lasts:
-        yield from fence_again(incident, fencing.node)
-        yield from confirm_off(incident, fencing.node)
+        yield from fence_again(data, fencing.node)
+        yield from confirm_off(data, fencing.node)

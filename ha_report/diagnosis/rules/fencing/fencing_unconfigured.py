@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.changes.earlier_settings import was_fencing_off
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
     configurations,
     is_disabled,
@@ -76,91 +76,89 @@ class UnusableDevice(NamedTuple):
 
 
 @rule("fencing-unconfigured")
-def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
+def fencing_unconfigured(data: ClusterData) -> Iterator[Finding]:
     """Say that a node cannot be fenced because no fence device is configured for it, and which resources wait for that.
 
     The rule also reports nodes that were lost while fencing was off, and clusters that start nothing without a fence device.
     """
-    proof = _no_device_evidence(incident)
-    yield from lock_manager_findings(incident, proof)
-    lost = [departure for departure in departures(incident) if departure.kind == "lost"]
-    if unfenced := [departure for departure in lost if was_fencing_off(incident, departure.time_us)]:
-        yield _fencing_off_finding(incident, unfenced)
-    if fencing_is_off(incident):
+    proof = _no_device_evidence(data)
+    yield from lock_manager_findings(data, proof)
+    lost = [departure for departure in departures(data) if departure.kind == "lost"]
+    if unfenced := [departure for departure in lost if was_fencing_off(data, departure.time_us)]:
+        yield _fencing_off_finding(data, unfenced)
+    if fencing_is_off(data):
         return
-    latest = {fencing.node: fencing for fencing in fencings(incident) if fencing.no_device and not fencing.succeeded}
-    refused = {node: fencing for node, fencing in latest.items() if fencing_wait_end_us(incident, fencing) is None}
-    yield from (
-        _past_failure_finding(incident, fencing, proof) for node, fencing in latest.items() if node not in refused
-    )
-    unclean = [node.name for node in unclean_nodes(incident)]
+    latest = {fencing.node: fencing for fencing in fencings(data) if fencing.no_device and not fencing.succeeded}
+    refused = {node: fencing for node, fencing in latest.items() if fencing_wait_end_us(data, fencing) is None}
+    yield from (_past_failure_finding(data, fencing, proof) for node, fencing in latest.items() if node not in refused)
+    unclean = [node.name for node in unclean_nodes(data)]
     waiting = [*refused, *(name for name in unclean if proof is not None and name not in refused)]
     for node in waiting:
-        yield _cannot_fence_finding(incident, node, refused.get(node), proof)
-    if not waiting and proof is not None and not _has_started_any(incident):
-        tried = {failure.resource for failure in failures(incident) if not failure.is_probe}
-        stopped = [name for name in stopped_everywhere(incident) if name not in tried]
-        are_all_stopped = set(stopped) == {base_name(instance.id) for instance in incident.resources}
-        if stopped and are_all_stopped and not any(is_disabled_or_unmanaged(incident, name) for name in stopped):
-            yield _nothing_starts_finding(incident, stopped, proof)
-        elif failures(incident) and (warning := pcs_no_device_warning(incident)):
-            yield _no_device_finding(incident, warning)._replace(severity="warning")
+        yield _cannot_fence_finding(data, node, refused.get(node), proof)
+    if not waiting and proof is not None and not _has_started_any(data):
+        tried = {failure.resource for failure in failures(data) if not failure.is_probe}
+        stopped = [name for name in stopped_everywhere(data) if name not in tried]
+        are_all_stopped = set(stopped) == {base_name(instance.id) for instance in data.resources}
+        if stopped and are_all_stopped and not any(is_disabled_or_unmanaged(data, name) for name in stopped):
+            yield _nothing_starts_finding(data, stopped, proof)
+        elif failures(data) and (warning := pcs_no_device_warning(data)):
+            yield _no_device_finding(data, warning)._replace(severity="warning")
 
 
-def _no_device_evidence(incident: Incident) -> tuple[Evidence, ...] | None:
+def _no_device_evidence(data: ClusterData) -> tuple[Evidence, ...] | None:
     """Return the lines that prove that no fence device is configured; None if there is one, or if it is not known."""
-    if fence_devices(incident) or fences_by_watchdog(incident):
+    if fence_devices(data) or fences_by_watchdog(data):
         return None
-    proof = (*pcs_no_device_warning(incident), *quotes(incident, events_of(incident, "setup-no-fencing")[-1:]))
+    proof = (*pcs_no_device_warning(data), *quotes(data, events_of(data, "setup-no-fencing")[-1:]))
     has_full_configuration = any(
-        configuration.is_whole and configuration.resources for configuration in configurations(incident)
+        configuration.is_whole and configuration.resources for configuration in configurations(data)
     )
     return proof if proof or has_full_configuration else None
 
 
-def _has_started_any(incident: Incident) -> bool:
+def _has_started_any(data: ClusterData) -> bool:
     """Say whether the cluster tried to start anything, so that it does not wait for a fence device."""
-    tried = any(failure.operation == "start" for failure in failures(incident))
-    return tried or any(event.operation == "start" for event in events_of(incident, "operation-result"))
+    tried = any(failure.operation == "start" for failure in failures(data))
+    return tried or any(event.operation == "start" for event in events_of(data, "operation-result"))
 
 
-def _past_failure_finding(incident: Incident, fencing: Fencing, proof: tuple[Evidence, ...] | None) -> Finding:
+def _past_failure_finding(data: ClusterData, fencing: Fencing, proof: tuple[Evidence, ...] | None) -> Finding:
     """Return the finding for a failed fencing that is no longer pending.
 
     It is a warning only if the next would fail too.
     """
-    failed, unusable = fact_of_fencing(incident, fencing), _unusable_devices(incident, fencing.node)[:_MAX_DEVICES]
+    failed, unusable = fact_of_fencing(data, fencing), _unusable_devices(data, fencing.node)[:_MAX_DEVICES]
     would_fail = proof is not None or bool(unusable)
     corrections = tuple(step for device in unusable for step in device.remedy)
     if would_fail and not corrections:
-        corrections = tuple(add_fence_devices(incident))
+        corrections = tuple(add_fence_devices(data))
     return Finding(
         severity="warning" if would_fail else "notice",
         confidence=CERTAIN if would_fail else CAUSE_UNKNOWN,
-        title=headline(incident, failed, Phrase("no fence device was available")),
+        title=headline(data, failed, Phrase("no fence device was available")),
         cause=Phrase.joined(_cause_sentences([], unusable)),
         node=fencing.node,
         time=utc(fencing.begin_us),
         evidence=merge_evidence(
-            quotes(incident, fencing.results[:1]), proof or (), *(device.evidence for device in unusable)
+            quotes(data, fencing.results[:1]), proof or (), *(device.evidence for device in unusable)
         ),
         remedy=corrections,
-        claim=Claim(facts=ids_of(failed), over_us=fencing_wait_end_us(incident, fencing)),
+        claim=Claim(facts=ids_of(failed), over_us=fencing_wait_end_us(data, fencing)),
     )
 
 
 def _cannot_fence_finding(
-    incident: Incident, node: str, refused: Fencing | None, proof: tuple[Evidence, ...] | None
+    data: ClusterData, node: str, refused: Fencing | None, proof: tuple[Evidence, ...] | None
 ) -> Finding:
     has_no_devices = proof is not None
-    failed, blocked = refused and fact_of_fencing(incident, refused), resources_awaiting_fencing(incident, node)
-    ineligible = [event for event in distinct_events(events_of(incident, "fence-ineligible")) if event.node == node]
-    departure = next((departure for departure in reversed(departures(incident)) if departure.node == node), None)
-    is_unclean = any(shown.name == node for shown in unclean_nodes(incident))
+    failed, blocked = refused and fact_of_fencing(data, refused), resources_awaiting_fencing(data, node)
+    ineligible = [event for event in distinct_events(events_of(data, "fence-ineligible")) if event.node == node]
+    departure = next((departure for departure in reversed(departures(data)) if departure.node == node), None)
+    is_unclean = any(shown.name == node for shown in unclean_nodes(data))
     # A manual fencing of a node that was not lost is a test.
     tested_with = refused.client if refused and departure is None and not is_unclean else None
-    shown_us = incident.snapshots[-1].time_us if is_unclean and incident.snapshots else None
-    unusable = _unusable_devices(incident, node)[:_MAX_DEVICES]
+    shown_us = data.snapshots[-1].time_us if is_unclean and data.snapshots else None
+    unusable = _unusable_devices(data, node)[:_MAX_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
     if has_no_devices:
         confidence = CERTAIN
@@ -179,32 +177,32 @@ def _cannot_fence_finding(
     if not (has_no_devices or unusable):
         parts.append(_possible_causes(node))
     if failed and failed.occurrences == 1:
-        parts += fact_parts(incident, [failed], Aspect.IMPACT)
-    remedy = list(corrections or _remedy(incident, has_no_devices=has_no_devices))
+        parts += fact_parts(data, [failed], Aspect.IMPACT)
+    remedy = list(corrections or _remedy(data, has_no_devices=has_no_devices))
     if tested_with:
         parts.append(Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=tested_with)))
     else:
-        parts.append(awaiting_fencing_part(incident, node))
-        remedy += confirm_off(incident, node)
+        parts.append(awaiting_fencing_part(data, node))
+        remedy += confirm_off(data, node)
     refusals = refused.results[:2] if refused else ()
     loss_reports = departure.reports[:1] if departure else ()
     return Finding(
         confidence=confidence,
         title=_title(node, unusable, has_no_devices=has_no_devices),
-        claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(incident, node))),
+        claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(data, node))),
         cause=Phrase.joined(_cause_sentences(ineligible, unusable)),
         parts=tuple(parts),
         node=node,
         time=utc(time_us),
         evidence=merge_evidence(
-            quotes(incident, [*refusals, *ineligible[:2]]),
+            quotes(data, [*refusals, *ineligible[:2]]),
             proof or (),
             (line for device in unusable for line in device.evidence),
-            quotes(incident, loss_reports),
-            status_line_of(incident, node, "UNCLEAN"),
+            quotes(data, loss_reports),
+            status_line_of(data, node, "UNCLEAN"),
         ),
         remedy=tuple(remedy),
-        verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(incident)),
+        verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(data)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
 
@@ -234,19 +232,19 @@ def _possible_causes(node: str) -> Part:
     return Part(Aspect.OPEN, reasons)
 
 
-def _remedy(incident: Incident, *, has_no_devices: bool) -> Iterator[str]:
+def _remedy(data: ClusterData, *, has_no_devices: bool) -> Iterator[str]:
     if has_no_devices:
-        yield from add_fence_devices(incident)
+        yield from add_fence_devices(data)
         return
     yield Phrase("Check which devices the cluster can use, and which of them should fence the node:")
-    yield fence_devices_now(incident)
+    yield fence_devices_now(data)
     yield Phrase("Then tell that device which nodes it fences, and which names it uses for them:")
-    yield from set_parameter(incident, "DEVICE", "pcmk_host_map", "NODE:PLUG")
+    yield from set_parameter(data, "DEVICE", "pcmk_host_map", "NODE:PLUG")
 
 
-def _fencing_off_finding(incident: Incident, lost: list[Departure]) -> Finding:
-    absences = [episodes(incident)[departure].fact for departure in lost]
-    loss = describe_start(incident, [fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
+def _fencing_off_finding(data: ClusterData, lost: list[Departure]) -> Finding:
+    absences = [episodes(data)[departure].fact for departure in lost]
+    loss = describe_start(data, [fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
     finding = Finding(
         severity="warning",
         confidence=CERTAIN,
@@ -258,31 +256,29 @@ def _fencing_off_finding(incident: Incident, lost: list[Departure]) -> Finding:
         ),
         node=lost[0].node,
         time=utc(lost[0].time_us),
-        evidence=quotes(
-            incident, [property_source(incident, "fencing-enabled", "stonith-enabled"), lost[0].reports[0]]
-        ),
-        remedy=(*turn_on_fencing(incident),),
-        verify=(fence_devices_now(incident),),
+        evidence=quotes(data, [property_source(data, "fencing-enabled", "stonith-enabled"), lost[0].reports[0]]),
+        remedy=(*turn_on_fencing(data),),
+        verify=(fence_devices_now(data),),
         references=("Pacemaker Explained: fencing",),
     )
-    if fencing_is_off(incident):
+    if fencing_is_off(data):
         return finding
     title = Phrase("{loss} while fencing was off: resources may have run on two nodes at once", loss=loss)
-    return finding._replace(title=title, evidence=quotes(incident, lost[0].reports[:1]), remedy=(), verify=())
+    return finding._replace(title=title, evidence=quotes(data, lost[0].reports[:1]), remedy=(), verify=())
 
 
-def _nothing_starts_finding(incident: Incident, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
-    return _no_device_finding(incident, proof)._replace(
+def _nothing_starts_finding(data: ClusterData, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
+    return _no_device_finding(data, proof)._replace(
         title=with_reason(
-            not_started_clause(incident, stopped), Phrase("fencing is on, and no fence device is configured")
+            not_started_clause(data, stopped), Phrase("fencing is on, and no fence device is configured")
         ),
         resource=stopped[0],
         claim=Claim(resources=tuple(stopped)),
     )
 
 
-def _no_device_finding(incident: Incident, proof: tuple[Evidence, ...]) -> Finding:
-    source = property_source(incident, "fencing-enabled", "stonith-enabled")
+def _no_device_finding(data: ClusterData, proof: tuple[Evidence, ...]) -> Finding:
+    source = property_source(data, "fencing-enabled", "stonith-enabled")
     return Finding(
         confidence=LIKELY,
         title=Phrase("Fencing is on, but no fence device is configured"),
@@ -290,44 +286,44 @@ def _no_device_finding(incident: Incident, proof: tuple[Evidence, ...]) -> Findi
             "With stonith-enabled=true, which is the default, the cluster starts nothing until a fence device is"
             " defined."
         ),
-        evidence=merge_evidence(proof, quotes(incident, [source])),
-        remedy=(*add_fence_devices(incident),),
+        evidence=merge_evidence(proof, quotes(data, [source])),
+        remedy=(*add_fence_devices(data),),
         verify=(CHECK_CONFIGURATION,),
     )
 
 
-def _unusable_devices(incident: Incident, node: str) -> list[UnusableDevice]:
+def _unusable_devices(data: ClusterData, node: str) -> list[UnusableDevice]:
     """Return why each device cannot fence `node`, misconfigured devices first.
 
     The list is empty if any device may be able to fence it.
     """
     devices = [
-        _unusable_if_node_unlisted(incident, name, node) or _unusable_if_disabled(incident, name, node)
-        for name in fence_devices(incident)
+        _unusable_if_node_unlisted(data, name, node) or _unusable_if_disabled(data, name, node)
+        for name in fence_devices(data)
     ]
     if not all(devices):
         return []
     return sorted(filter(None, devices), key=lambda device: not device.remedy)
 
 
-def _unusable_if_disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None:
-    if not is_disabled(incident, name) and history_of(incident).disabled_or_removed(name) != DISABLED:
+def _unusable_if_disabled(data: ClusterData, name: str, node: str) -> UnusableDevice | None:
+    if not is_disabled(data, name) and history_of(data).disabled_or_removed(name) != DISABLED:
         return None
-    device = resource_of(incident, name)
-    configured = incident.quotes.around(device.source, 0, _DEFINITION_LINES) if device else []
+    device = resource_of(data, name)
+    configured = data.quotes.around(device.source, 0, _DEFINITION_LINES) if device else []
     return UnusableDevice(
         Phrase("{resource} is disabled (target-role=Stopped)", resource=name),
         tuple(line for line in configured if "target-role" in line.text)[:1]
-        or status_lines_with_marks(incident, name, "disabled")[:1],
+        or status_lines_with_marks(data, name, "disabled")[:1],
         (
             Phrase("Enable the device, so that the cluster can fence {node}:", node=node),
-            enable_fence_device(incident, name),
+            enable_fence_device(data, name),
         ),
     )
 
 
-def _unusable_if_node_unlisted(incident: Incident, name: str, node: str) -> UnusableDevice | None:
-    device = resource_of(incident, name)
+def _unusable_if_node_unlisted(data: ClusterData, name: str, node: str) -> UnusableDevice | None:
+    device = resource_of(data, name)
     if device is None or device.parameters.get("pcmk_host_check", "static-list") != "static-list":
         return None
     lists = [parameter for parameter in ("pcmk_host_list", "pcmk_host_map") if parameter in device.parameters]
@@ -342,18 +338,18 @@ def _unusable_if_node_unlisted(incident: Incident, name: str, node: str) -> Unus
             device=name,
             node=node,
         ),
-        show_resource(incident, name),
+        show_resource(data, name),
     )
-    by_short_name = {known.partition(".")[0].lower(): known for known in known_nodes(incident)}
+    by_short_name = {known.partition(".")[0].lower(): known for known in known_nodes(data)}
     intended = [by_short_name.get(host.partition(".")[0].lower(), host) for host in hosts]
     if lists == ["pcmk_host_list"] and node in intended:
         step = Phrase(
             "Give {device} the names that the cluster uses. It can then fence {node} at once:", device=name, node=node
         )
-        correction = step, *set_parameter(incident, name, lists[0], " ".join(intended))
-    remedy = () if set(hosts) <= set(known_nodes(incident)) else correction
+        correction = step, *set_parameter(data, name, lists[0], " ".join(intended))
+    remedy = () if set(hosts) <= set(known_nodes(data)) else correction
     return UnusableDevice(
         Phrase("{parameter} of {device} lists only {hosts}", parameter=listed(lists), device=name, hosts=listed(hosts)),
-        quotes(incident, [device.parameter_sources.get(parameter) for parameter in lists]),
+        quotes(data, [device.parameter_sources.get(parameter) for parameter in lists]),
         remedy,
     )

@@ -6,7 +6,7 @@ a lost node is fenced; the agents clvmd, o2cb and lvmlockd, which need it.
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
     parameters_of,
     properties_of,
@@ -42,24 +42,24 @@ _DLM_WAIT_SYMPTOMS = ("dlm-fencing-failed", "dlm-space-waits")  # messages of dl
 _DLM_FENCING_SYMPTOM = "dlm-needs-fencing"
 
 
-def lock_manager_findings(incident: Incident, no_device_evidence: tuple[Evidence, ...] | None) -> Iterator[Finding]:
+def lock_manager_findings(data: ClusterData, no_device_evidence: tuple[Evidence, ...] | None) -> Iterator[Finding]:
     """Yield a finding if the lock manager failed because fencing is off."""
     failed = [
         failure
-        for failure in failures(incident)
-        if failure.agent_type in _LOCK_MANAGERS and _requires_fencing(incident, failure)
+        for failure in failures(data)
+        if failure.agent_type in _LOCK_MANAGERS and _requires_fencing(data, failure)
     ]
-    waiting = [problem for problem in daemon_problems(incident) if problem.symptom.id in _DLM_WAIT_SYMPTOMS]
+    waiting = [problem for problem in daemon_problems(data) if problem.symptom.id in _DLM_WAIT_SYMPTOMS]
     refused = any(failure.rc == OcfRc.NOT_CONFIGURED and failure.operation == "start" for failure in failed)
     # Its agent has no other reason to refuse a start, if no configuration says otherwise.
-    is_fencing_implied_off = refused and not (no_device_evidence or properties_of(incident))
-    is_off = fencing_is_off(incident) or is_fencing_implied_off
+    is_fencing_implied_off = refused and not (no_device_evidence or properties_of(data))
+    is_off = fencing_is_off(data) or is_fencing_implied_off
     if not failed or not is_off:
         return
     client_failures = [
         failure
-        for failure in failures(incident)
-        if failure.agent_type in _DLM_CLIENTS and _has_no_other_reason(incident, failure)
+        for failure in failures(data)
+        if failure.agent_type in _DLM_CLIENTS and _has_no_other_reason(data, failure)
     ]
     names = list(dict.fromkeys(failure.resource for failure in failed))
     title = Phrase(
@@ -80,32 +80,30 @@ def lock_manager_findings(incident: Incident, no_device_evidence: tuple[Evidence
             "Without fencing, two nodes could write to the same disk after the network fails, and destroy its data. So the lock"
             " manager does not start, or waits for a fencing that never comes."
         ),
-        parts=tuple(
-            fact_parts(incident, (failed_facts(incident)[failure] for failure in client_failures), Aspect.IMPACT)
-        ),
-        claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in (*failed, *client_failures)))),
+        parts=tuple(fact_parts(data, (failed_facts(data)[failure] for failure in client_failures), Aspect.IMPACT)),
+        claim=Claim(facts=ids_of(*(failed_facts(data)[failure] for failure in (*failed, *client_failures)))),
         resource=names[0],
         time=utc(failed[0].time_us),
         evidence=merge_evidence(
-            quotes(incident, [property_source(incident, "fencing-enabled", "stonith-enabled")]),
-            (line for failure in (*failed, *client_failures) for line in result_lines(incident, failure)),
-            quotes(incident, [problem.events[0] for problem in waiting]),
+            quotes(data, [property_source(data, "fencing-enabled", "stonith-enabled")]),
+            (line for failure in (*failed, *client_failures) for line in result_lines(data, failure)),
+            quotes(data, [problem.events[0] for problem in waiting]),
         ),
         remedy=(
-            *turn_on_fencing(incident),
-            *cleanup_steps(incident, (*failed, *client_failures)),
+            *turn_on_fencing(data),
+            *cleanup_steps(data, (*failed, *client_failures)),
         ),
-        verify=(Phrase("The lock manager must run on all nodes:"), storage.DLM_STATUS, watch(incident)),
+        verify=(Phrase("The lock manager must run on all nodes:"), storage.DLM_STATUS, watch(data)),
         references=("agents/ocf/controld of Pacemaker: it refuses to start while fencing is off",),
     )
 
 
-def _requires_fencing(incident: Incident, failure: Failure) -> bool:
-    allowed = (parameters_of(incident, failure.resource) or {}).get("allow_fencing_disabled", "").lower()
-    return allowed not in ("1", "true", "yes", "on") and _has_no_other_reason(incident, failure)
+def _requires_fencing(data: ClusterData, failure: Failure) -> bool:
+    allowed = (parameters_of(data, failure.resource) or {}).get("allow_fencing_disabled", "").lower()
+    return allowed not in ("1", "true", "yes", "on") and _has_no_other_reason(data, failure)
 
 
-def _has_no_other_reason(incident: Incident, failure: Failure) -> bool:
+def _has_no_other_reason(data: ClusterData, failure: Failure) -> bool:
     """Say whether missing fencing can explain a failure: the agent reports no other reason."""
-    symptom_match = symptom_of_failure(incident, failure)
+    symptom_match = symptom_of_failure(data, failure)
     return symptom_match is None or symptom_match.symptom.restates or symptom_match.symptom.id == _DLM_FENCING_SYMPTOM

@@ -5,7 +5,7 @@ Sources: crm_mon(8), --fence-history; sbd(8), SBD_STARTMODE; servant_md() in src
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import sbd_settings
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import SbdSlot
@@ -24,23 +24,21 @@ from ha_report.translation import Phrase
 
 
 @rule("sbd-slot-not-clear", until_node_returns=True)
-def slot_not_clear(incident: Incident) -> Iterator[Finding]:
+def slot_not_clear(data: ClusterData) -> Iterator[Finding]:
     """Say that a node's slot on the sbd disk still holds the message that fenced it.
 
     With SBD_STARTMODE=clean, the node stays out until somebody has cleared its slot.  By default, sbd clears the slot
     when it starts, so the message shows only that the node has not rejoined.
     """
-    for node, slots in uncleared_slots(incident).items():
-        outside = outside_cluster(incident, node)
-        if is_node_up(incident, node) is not True and (
-            outside is None or sbd_refuses_to_start(incident, node) is not False
-        ):
-            yield _finding(incident, node, slots)
+    for node, slots in uncleared_slots(data).items():
+        outside = outside_cluster(data, node)
+        if is_node_up(data, node) is not True and (outside is None or sbd_refuses_to_start(data, node) is not False):
+            yield _finding(data, node, slots)
 
 
-def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
-    settings = sbd_settings(incident, node)
-    sbd_refuses = sbd_refuses_to_start(incident, node)
+def _finding(data: ClusterData, node: str, slots: list[SbdSlot]) -> Finding:
+    settings = sbd_settings(data, node)
+    sbd_refuses = sbd_refuses_to_start(data, node)
     if sbd_refuses:
         title = Phrase(
             "{node} stays out of the cluster: its slot on the sbd disk still holds the message {message}",
@@ -60,50 +58,50 @@ def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
     return Finding(
         confidence=LIKELY,
         title=title,
-        claim=Claim(stated=ids_of(lasting_absence(incident, node))),
+        claim=Claim(stated=ids_of(lasting_absence(data, node))),
         cause=Phrase.joined([Phrase("{sender|Another node} fenced it.", sender=slots[0].sender), mode]),
         node=node,
-        evidence=quotes(incident, [*(slot.source for slot in slots), *modes]),
-        remedy=tuple(_remedy(incident, node, slots[0].sender, sbd_refuses=sbd_refuses)),
+        evidence=quotes(data, [*(slot.source for slot in slots), *modes]),
+        remedy=tuple(_remedy(data, node, slots[0].sender, sbd_refuses=sbd_refuses)),
         references=("sbd(8): SBD_STARTMODE",),
     )
 
 
-def _remedy(incident: Incident, node: str, sender: str | None, *, sbd_refuses: bool | None) -> Iterator[str]:
+def _remedy(data: ClusterData, node: str, sender: str | None, *, sbd_refuses: bool | None) -> Iterator[str]:
     if sbd_refuses is False:
-        yield from lost_node_steps(incident, node, sender, fenced=True)
+        yield from lost_node_steps(data, node, sender, fenced=True)
         return
     yield Phrase("Find out why {node} was fenced, and fix the cause:", node=node)
-    yield boot_history(incident)
+    yield boot_history(data)
     if sbd_refuses is None:
         yield Phrase("Check whether {node} has SBD_STARTMODE=clean. Otherwise sbd clears the slot itself:", node=node)
         yield cluster_daemons.SBD_SETTINGS
     yield Phrase("Then clear its slot on each disk listed in SBD_DEVICE, and start the cluster on {node}:", node=node)
-    disks = sbd_settings(incident, node).get("SBD_DEVICE")
+    disks = sbd_settings(data, node).get("SBD_DEVICE")
     devices = disks.value if disks else ""
     yield from fence_devices.CLEAR_SBD_SLOT.for_each_disk({"target": node, "devices": devices})
 
 
 @rule("fenced-without-log")
-def fenced_without_log(incident: Incident) -> Iterator[Finding]:
+def fenced_without_log(data: ClusterData) -> Iterator[Finding]:
     """Say that a node that is back up was fenced in the period that the files cover, and no log shows why.
 
     The history keeps a fencing until the whole cluster is stopped, so earlier ones are left out.
     """
-    begin_us, end_us = incident.window_us
-    for fencing in fencings(incident):
+    begin_us, end_us = data.window_us
+    for fencing in fencings(data):
         is_recent = begin_us is not None and end_us is not None and begin_us <= fencing.end_us <= end_us
-        is_unlogged = fencing.is_from_status_only and not any(file.logs(fencing.end_us) for file in incident.inputs)
-        if fencing.succeeded and is_recent and is_unlogged and is_node_up(incident, fencing.node):
-            yield _history_finding(incident, fencing)
+        is_unlogged = fencing.is_from_status_only and not any(file.logs(fencing.end_us) for file in data.inputs)
+        if fencing.succeeded and is_recent and is_unlogged and is_node_up(data, fencing.node):
+            yield _history_finding(data, fencing)
 
 
-def _history_finding(incident: Incident, fencing: Fencing) -> Finding:
-    fact = fact_of_fencing(incident, fencing)
+def _history_finding(data: ClusterData, fencing: Fencing) -> Finding:
+    fact = fact_of_fencing(data, fencing)
     return Finding(
         severity="notice" if fencing.client else "warning",
         confidence=CAUSE_UNKNOWN,
-        title=headline(incident, fact),
+        title=headline(data, fact),
         claim=Claim(facts=ids_of(fact)),
         parts=(
             Part(
@@ -113,10 +111,10 @@ def _history_finding(incident: Incident, fencing: Fencing) -> Finding:
         ),
         node=fencing.node,
         time=utc(fencing.end_us),
-        evidence=quotes(incident, fencing.results[:1]),
+        evidence=quotes(data, fencing.results[:1]),
         remedy=(
             Phrase("Provide the cluster logs for that time from all nodes."),
             Phrase("On {node}:", node=fencing.node),
-            boot_history(incident),
+            boot_history(data),
         ),
     )

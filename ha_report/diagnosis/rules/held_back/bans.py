@@ -6,7 +6,7 @@ migration-threshold.
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import (
     DRBD_CONSTRAINT_PREFIX,
     MINUS_INFINITY,
@@ -65,51 +65,51 @@ _LONGEST_REASONS = 100  # characters in a headline
 _PROMOTED_ONLY = lazy_compile(r"\b(?:Master|Promoted)\b")
 
 
-def no_allowed_node_findings(incident: Incident, stopped: list[str], explained: set[str]) -> Iterator[Finding]:
+def no_allowed_node_findings(data: ClusterData, stopped: list[str], explained: set[str]) -> Iterator[Finding]:
     """Yield findings for stopped resources that may run on no node, grouping those with the same reasons.
 
     For resources that are already `explained`, only bans and bad node health are reported.
     """
-    obstacles_by_name, failed = obstacles(incident), {failure.resource for failure in failures(incident)}
+    obstacles_by_name, failed = obstacles(data), {failure.resource for failure in failures(data)}
     groups: dict[tuple[object, ...], tuple[Obstacles, list[str]]] = {}
-    for first, waiting in blocking_roots(incident, stopped).items():
+    for first, waiting in blocking_roots(data, stopped).items():
         for name in (first, *(edge.dependent for edge in waiting)):
             blocking = obstacles_by_name.get(first) or obstacles_by_name.get(name)
-            if blocking is None or not all_have_remedies(incident, blocking):
+            if blocking is None or not all_have_remedies(data, blocking):
                 continue
             links = (link for root in blocking.roots for link in links_of(root))
             if any(is_after_failure(link) and link.resource in failed for link in links):
                 continue  # the finding for that failure covers it
-            is_cause = is_user_service(incident, name) and not (blocking.is_after_failure and failed)
+            is_cause = is_user_service(data, name) and not (blocking.is_after_failure and failed)
             if (is_cause and name not in explained) or (are_reasons_explicit(blocking) and not blocking.links):
                 key = tuple((root.kind, root.line, root.node) for root in blocking.roots)
                 groups.setdefault(key, (blocking, []))[1].append(name)
     for blocking, names in groups.values():
-        yield finding_on_obstacles(incident, names, blocking)
+        yield finding_on_obstacles(data, names, blocking)
 
 
-def finding_on_obstacles(incident: Incident, names: list[str], blocking: Obstacles) -> Finding:
+def finding_on_obstacles(data: ClusterData, names: list[str], blocking: Obstacles) -> Finding:
     """Return a finding whose title names the stopped resources and the root cause."""
-    why = _reasons_clause(incident, blocking)
+    why = _reasons_clause(data, blocking)
     confidence = CERTAIN if are_reasons_explicit(blocking) else LIKELY
     sources: list[Source | None] = []
     if blocking.roots[0].kind == "health":
-        sources.append(property_source(incident, "node-health-strategy"))
-        if not properties_of(incident):  # without node-health-strategy, health has no effect
+        sources.append(property_source(data, "node-health-strategy"))
+        if not properties_of(data):  # without node-health-strategy, health has no effect
             why, confidence = Phrase("most likely because {why}", why=why), LIKELY
     finding = not_started_finding(
-        incident,
+        data,
         names,
         why,
         "",
-        (*blocking.proof(incident), *quotes(incident, sources)),
-        blocking.remedy(incident),
+        (*blocking.proof(data), *quotes(data, sources)),
+        blocking.remedy(data),
         confidence=confidence,
     )
-    return finding._replace(parts=blocking.parts(incident, why))
+    return finding._replace(parts=blocking.parts(data, why))
 
 
-def _reasons_clause(incident: Incident, blocking: Obstacles) -> str:
+def _reasons_clause(data: ClusterData, blocking: Obstacles) -> str:
     """Return the reasons as the end of a title."""
     first, main_roots = (
         blocking.roots[0],
@@ -126,20 +126,18 @@ def _reasons_clause(incident: Incident, blocking: Obstacles) -> str:
         return first.text
     absent = {root.node for root in blocking.roots if is_node_state(root)}
     absent_states = listed(
-        node_state_sentence(node)
-        for node in incident.nodes
-        if node.name in absent and node.state not in (None, "online")
+        node_state_sentence(node) for node in data.nodes if node.name in absent and node.state not in (None, "online")
     )
     if absent_states and len(why + absent_states) <= _LONGEST_REASONS:
         return Phrase("{why}, and {others}", why=why, others=absent_states)
     return why
 
 
-def leftover_constraint_findings(incident: Incident, explained: set[str | None]) -> Iterator[Finding]:
+def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) -> Iterator[Finding]:
     """Yield a finding for each resource with constraints left by a manual move, except for the `explained` resources."""
-    holders = {holder for name in explained if name for holder in name_and_parent_names(incident, name)}
+    holders = {holder for name in explained if name for holder in name_and_parent_names(data, name)}
     leftovers: dict[str, list[Constraint]] = {}
-    for constraint in constraints(incident, "location"):
+    for constraint in constraints(data, "location"):
         if (
             constraint.id
             and constraint.id.startswith(MOVE_CONSTRAINT_PREFIXES)
@@ -157,7 +155,7 @@ def leftover_constraint_findings(incident: Incident, explained: set[str | None])
             clauses.append(Phrase("is banned from {nodes}", nodes=banned_from))
         if pinned_to:
             clauses.append(Phrase("is pinned to {nodes}", nodes=pinned_to))
-        bans_current_node = any(_bans_where_it_runs(incident, name, constraint) for constraint in move_constraints)
+        bans_current_node = any(_bans_where_it_runs(data, name, constraint) for constraint in move_constraints)
         yield Finding(
             severity="warning" if bans_current_node else "notice",
             confidence=CERTAIN,
@@ -168,30 +166,28 @@ def leftover_constraint_findings(incident: Incident, explained: set[str | None])
             ),
             claim=Claim(
                 stated=ids_of(
-                    *(ban for ban in facts_of_resource(incident, name, FactKind.BANNED) if ban.lasts and ban.detail)
+                    *(ban for ban in facts_of_resource(data, name, FactKind.BANNED) if ban.lasts and ban.detail)
                 )
             ),
             cause=_effect_sentence(name, move_constraints, is_banned=bool(banned_from)),
             resource=name,
-            evidence=quotes(incident, [constraint.source for constraint in move_constraints]),
+            evidence=quotes(data, [constraint.source for constraint in move_constraints]),
             remedy=(
                 Phrase(
                     "Remove the constraint that the move of {name} left behind, unless you still need it:", name=name
                 ),
-                clear_bans(incident, name),
+                clear_bans(data, name),
             ),
-            verify=(show_scores(incident),),
+            verify=(show_scores(data),),
         )
 
 
-def _bans_where_it_runs(incident: Incident, name: str, constraint: Constraint) -> bool:
+def _bans_where_it_runs(data: ClusterData, name: str, constraint: Constraint) -> bool:
     """Say whether a constraint bans a resource, and not just its promoted role, from a node where a status shows it."""
-    if constraint.score not in MINUS_INFINITY or _PROMOTED_ONLY.search(constraint.text) or not statuses(incident):
+    if constraint.score not in MINUS_INFINITY or _PROMOTED_ONLY.search(constraint.text) or not statuses(data):
         return False
-    running = (
-        state for state in incident.resources if state.runs and not state.failed and state.node == constraint.node
-    )
-    return any(name in name_and_parent_names(incident, base_name(state.id)) for state in running)
+    running = (state for state in data.resources if state.runs and not state.failed and state.node == constraint.node)
+    return any(name in name_and_parent_names(data, base_name(state.id)) for state in running)
 
 
 def _effect_sentence(name: str, move_constraints: list[Constraint], *, is_banned: bool) -> str:
@@ -207,35 +203,35 @@ def _effect_sentence(name: str, move_constraints: list[Constraint], *, is_banned
     return Phrase("Until someone removes {constraints}, {name} moves back there whenever it can.", **words)
 
 
-def failure_ban_findings(incident: Incident) -> Iterator[Finding]:
+def failure_ban_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the resources that the scheduler bans from a node for failures that are in no file."""
-    failed = {failure.resource for failure in failures(incident)}
-    explained = failed | {holder.id for name in failed for holder in parents_of(incident, name)}
-    if not events_of(incident, "banned-by-failures"):
+    failed = {failure.resource for failure in failures(data)}
+    explained = failed | {holder.id for name in failed for holder in parents_of(data, name)}
+    if not events_of(data, "banned-by-failures"):
         return
-    for ban in facts_at_end(incident, FactKind.BANNED):
+    for ban in facts_at_end(data, FactKind.BANNED):
         name = ban.resource
-        if name is None or ban.how != "failures" or name in explained or states_of(incident, name):
+        if name is None or ban.how != "failures" or name in explained or states_of(data, name):
             continue
         yield Finding(
             severity="warning",
             confidence=CAUSE_UNKNOWN,
-            title=state_headline(incident, [ban]),
+            title=state_headline(data, [ban]),
             cause=Phrase("It failed there too often. These files do not show how."),
             claim=Claim(stated=ids_of(ban)),
             resource=name,
             node=ban.node,
             time=utc(ban.time_us),
-            evidence=quotes(incident, ban.sources),
-            remedy=(CLEAN_UP, cleanup(incident, name, ban.node)),
-            verify=(show_scores(incident),),
+            evidence=quotes(data, ban.sources),
+            remedy=(CLEAN_UP, cleanup(data, name, ban.node)),
+            verify=(show_scores(data),),
         )
 
 
-def drbd_constraint_findings(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
+def drbd_constraint_findings(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Yield a finding for each DRBD constraint that forbids a promotion, unless one of `findings` quotes it."""
     quoted = {Source(line.file, line.line) for other in findings for line in other.evidence}
-    for constraint in constraints(incident, "location"):
+    for constraint in constraints(data, "location"):
         name = constraint.id
         if name is None or not name.startswith(DRBD_CONSTRAINT_PREFIX) or constraint.source in quoted:
             continue
@@ -253,13 +249,13 @@ def drbd_constraint_findings(incident: Incident, findings: Sequence[Finding]) ->
                     " data is in sync again. If it stays after that, the crm-unfence-peer handler is not configured or"
                     " has failed."
                 ),
-                evidence=quotes(incident, [constraint.source]),
+                evidence=quotes(data, [constraint.source]),
                 remedy=(
                     Phrase("Remove the constraint only if all disks are UpToDate and connected:"),
                     storage.DRBD_DISKS,
                     storage.DRBD_CONNECTIONS,
                     Phrase("Only then:"),
-                    *remove_constraint(incident, name),
+                    *remove_constraint(data, name),
                 ),
-                verify=(Phrase("It must no longer be listed:"), constraints_of(incident, clone)),
+                verify=(Phrase("It must no longer be listed:"), constraints_of(data, clone)),
             )

@@ -5,7 +5,7 @@ Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under 
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import states_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import PROMOTED, base_name
@@ -23,9 +23,9 @@ from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
 
-def hidden_resource_findings(incident: Incident) -> Iterator[Finding]:
+def hidden_resource_findings(data: ClusterData) -> Iterator[Finding]:
     """Report that the status lists only active resources while others do not run; a notice if all of those are disabled."""
-    hidden = hidden_resources(incident)
+    hidden = hidden_resources(data)
     if hidden is None:
         return
     disabled = Phrase.counted(
@@ -46,33 +46,33 @@ def hidden_resource_findings(incident: Incident) -> Iterator[Finding]:
             all=hidden.configured,
         ),
         cause=Phrase.joined(sentences),
-        evidence=quotes(incident, [hidden.source]),
-        remedy=(Phrase("Check which ones they are, and what failed:"), watch(incident)),
+        evidence=quotes(data, [hidden.source]),
+        remedy=(Phrase("Check which ones they are, and what failed:"), watch(data)),
     )
 
 
-def rollback_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def rollback_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Yield a finding if resources are down because the cluster reverted to an older configuration without them."""
-    if names := [name for name in stopped if name in resources_lost_by_rollback(incident)]:
-        last, used = resources_lost_by_rollback(incident)[names[0]]
+    if names := [name for name in stopped if name in resources_lost_by_rollback(data)]:
+        last, used = resources_lost_by_rollback(data)[names[0]]
         words = {"last": str(last.epoch), "used": str(used.epoch), "file": last.source.file}
         yield not_started_finding(
-            incident,
+            data,
             names,
             Phrase("the cluster has gone back to an older configuration"),
             Phrase("Its version (epoch) fell from {last} to {used}. A deletion would have raised it.", **words),
-            quotes(incident, [last.source, used.source]),
+            quotes(data, [last.source, used.source]),
             (Phrase("Restore the configuration with cibadmin, crm or pcs. {file} contains version {last}.", **words),),
         )
 
 
-def missing_replica_findings(incident: Incident) -> Iterator[Finding]:
+def missing_replica_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the promotable resources without a replica, though another node is up and nothing is known to have failed."""
-    failed = {failure.resource for failure in failures(incident)}
-    up = _nodes_up(incident)
-    promoted = {base_name(state.id): state for state in incident.resources if state.role in PROMOTED and state.node}
+    failed = {failure.resource for failure in failures(data)}
+    up = _nodes_up(data)
+    promoted = {base_name(state.id): state for state in data.resources if state.role in PROMOTED and state.node}
     for name, instance in promoted.items():
-        others = [state for state in states_of(incident, name) if state.node != instance.node]
+        others = [state for state in states_of(data, name) if state.node != instance.node]
         stopped = [state.node for state in others if state.role == "Stopped" and state.node in up]
         if name in failed or not stopped or any(state.runs for state in others):
             continue
@@ -88,32 +88,32 @@ def missing_replica_findings(incident: Incident) -> Iterator[Finding]:
             cause=Phrase("These files do not show why."),
             resource=name,
             node=stopped[0],
-            evidence=status_line_of(incident, stopped[0], "topped"),
+            evidence=status_line_of(data, stopped[0], "topped"),
             remedy=(
                 Phrase("Check the fail counts:"),
-                watch(incident),
-                *diagnostic_steps(incident, name, stopped[0], None),
+                watch(data),
+                *diagnostic_steps(data, name, stopped[0], None),
             ),
-            verify=(Phrase("It must run on both nodes:"), watch(incident)),
+            verify=(Phrase("It must run on both nodes:"), watch(data)),
         )
-        bans = tuple(ban for node in stopped for ban in bans_on(incident, name, node))
+        bans = tuple(ban for node in stopped for ban in bans_on(data, name, node))
         if bans:
-            finding = _with_bans(incident, finding, Obstacles("", bans, is_after_failure=False))
+            finding = _with_bans(data, finding, Obstacles("", bans, is_after_failure=False))
         yield finding
 
 
-def _with_bans(incident: Incident, finding: Finding, bans: Obstacles) -> Finding:
+def _with_bans(data: ClusterData, finding: Finding, bans: Obstacles) -> Finding:
     """Return the finding with the constraints that keep the replica from its nodes."""
     return finding._replace(
         confidence=CERTAIN,
         cause="",
-        parts=bans.parts(incident, finding.title),
-        evidence=(*quotes(incident, bans.sources(bans.roots)), *finding.evidence),
-        remedy=bans.remedy(incident),
+        parts=bans.parts(data, finding.title),
+        evidence=(*quotes(data, bans.sources(bans.roots)), *finding.evidence),
+        remedy=bans.remedy(data),
     )
 
 
-def _nodes_up(incident: Incident) -> set[str]:
+def _nodes_up(data: ClusterData) -> set[str]:
     """Return the nodes that a status shows online, or on which a resource runs."""
-    online = {node.name for node in incident.nodes if node.lowercase_state == "online"}
-    return online | {state.node for state in incident.resources if state.runs and state.node}
+    online = {node.name for node in data.nodes if node.lowercase_state == "online"}
+    return online | {state.node for state in data.resources if state.runs and state.node}

@@ -5,7 +5,7 @@ Sources: Pacemaker Explained, on target-role, is-managed, maintenance-mode, stan
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import ConstraintEdge, constraints_on
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import events_of, quotes
@@ -73,87 +73,87 @@ _KINDS_NOT_ABOUT_SCORES = ("starts", "node-lost", "node-lost-for-good")
 
 
 @rule("start-refused", topic=Topic.HELD_BACK)
-def start_refused(incident: Incident) -> Iterator[Finding]:
+def start_refused(data: ClusterData) -> Iterator[Finding]:
     """Say that resources do not run although nothing failed, and why: standby, maintenance, target-role, a ban, no quorum, a ticket.
 
     The finding is an error while resources are down for that reason, otherwise a notice.
     """
-    cluster_findings = [*cluster_stopped_findings(incident), *not_running_findings(incident)]
+    cluster_findings = [*cluster_stopped_findings(data), *not_running_findings(data)]
     if cluster_findings:
         yield from cluster_findings
         return
-    stopped = _stopped_without_failure(incident)
-    is_split = lacks_quorum_by_split(incident)  # another rule reports this, with these resources
-    findings = [] if is_split else [*no_quorum_findings(incident, stopped, failed_resources_without_quorum(incident))]
-    findings += [*all_standby_findings(incident, stopped), *stop_all_findings(incident, stopped)]
-    findings += rollback_findings(incident, stopped)
-    manually_stopped = [name for name in stopped if manual_setting_of(incident, name) is not None]
+    stopped = _stopped_without_failure(data)
+    is_split = lacks_quorum_by_split(data)  # another rule reports this, with these resources
+    findings = [] if is_split else [*no_quorum_findings(data, stopped, failed_resources_without_quorum(data))]
+    findings += [*all_standby_findings(data, stopped), *stop_all_findings(data, stopped)]
+    findings += rollback_findings(data, stopped)
+    manually_stopped = [name for name in stopped if manual_setting_of(data, name) is not None]
     has_other_cause = is_split or any(finding.severity == "error" for finding in findings)
     unexplained = manually_stopped if has_other_cause else stopped
     findings += [
-        *standby_findings(incident),
-        *maintenance_findings(incident, [name for name in unexplained if name not in manually_stopped]),
+        *standby_findings(data),
+        *maintenance_findings(data, [name for name in unexplained if name not in manually_stopped]),
     ]
-    others = hidden_banned_resources(incident)
+    others = hidden_banned_resources(data)
     disabled = []
-    for root, dependents in blocking_roots(incident, unexplained).items():
-        if (setting := manual_setting_of(incident, root)) is not None:
-            disabled.append(_disabled_finding(incident, root, setting, dependents))
+    for root, dependents in blocking_roots(data, unexplained).items():
+        if (setting := manual_setting_of(data, root)) is not None:
+            disabled.append(_disabled_finding(data, root, setting, dependents))
         else:
             others += [root, *(edge.dependent for edge in dependents)]
-    findings += _merge_notices(incident, disabled)
-    yield from _intended_stop_findings(incident)
-    yield from unmanaged_running_findings(incident)
-    yield from missing_replica_findings(incident)
-    yield from unpromotable_replica_findings(incident)
-    yield from unhealthy_node_findings(incident)
-    yield from hidden_resource_findings(incident)
+    findings += _merge_notices(data, disabled)
+    yield from _intended_stop_findings(data)
+    yield from unmanaged_running_findings(data)
+    yield from missing_replica_findings(data)
+    yield from unpromotable_replica_findings(data)
+    yield from unhealthy_node_findings(data)
+    yield from hidden_resource_findings(data)
     explained = {finding.resource for finding in (*findings, *disabled)}
-    findings += ticket_and_promotion_findings(incident, [name for name in unexplained if name not in explained])
+    findings += ticket_and_promotion_findings(data, [name for name in unexplained if name not in explained])
     errors = [finding for finding in findings if finding.severity == "error"]
     reported = {name for finding in errors for name in finding.claim.resources}
-    findings += no_allowed_node_findings(incident, others, reported)
+    findings += no_allowed_node_findings(data, others, reported)
     findings += [
-        *leftover_constraint_findings(incident, {finding.resource for finding in (*findings, *disabled)}),
-        *failure_ban_findings(incident),
+        *leftover_constraint_findings(data, {finding.resource for finding in (*findings, *disabled)}),
+        *failure_ban_findings(data),
     ]
-    yield from (*findings, *drbd_constraint_findings(incident, findings))
+    yield from (*findings, *drbd_constraint_findings(data, findings))
     if not is_split and not any(finding.resource for finding in findings):
-        yield from _unexplained_stop_findings(incident, stopped)
+        yield from _unexplained_stop_findings(data, stopped)
 
 
-def _stopped_without_failure(incident: Incident) -> list[str]:
+def _stopped_without_failure(data: ClusterData) -> list[str]:
     """Return the resources that are known to be down without a failure that explains it, fence devices last."""
-    failed = {failure.resource for failure in failures(incident) if not failure.is_probe}
-    failed = {name for name in failed if is_blocked_by_lost_quorum(incident) or not is_held_by_setting(incident, name)}
-    failed.update(name for name, _ in unnoticed_failed_starts(incident))
-    names = [name for name in stopped_everywhere(incident) if name not in failed and is_down_now(incident, name)]
-    unintended = (name for name in names if name not in stopped_as_configured(incident))
-    return sorted(unintended, key=lambda name: not is_user_service(incident, name))
+    failed = {failure.resource for failure in failures(data) if not failure.is_probe}
+    failed = {name for name in failed if is_blocked_by_lost_quorum(data) or not is_held_by_setting(data, name)}
+    failed.update(name for name, _ in unnoticed_failed_starts(data))
+    names = [name for name in stopped_everywhere(data) if name not in failed and is_down_now(data, name)]
+    unintended = (name for name in names if name not in stopped_as_configured(data))
+    return sorted(unintended, key=lambda name: not is_user_service(data, name))
 
 
-def _intended_stop_findings(incident: Incident) -> Iterator[Finding]:
+def _intended_stop_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield a notice for each schedule or ticket that intentionally keeps resources stopped."""
-    roots = {name: next(without_dependencies(reason)) for name, reason in stopped_as_configured(incident).items()}
-    stopped = (name for name in roots if is_down_now(incident, name))
+    roots = {name: next(without_dependencies(reason)) for name, reason in stopped_as_configured(data).items()}
+    stopped = (name for name in roots if is_down_now(data, name))
     for names in grouped(stopped, lambda name: roots[name].element).values():
-        root, state = roots[names[0]], latest_evaluation(incident)
+        root, state = roots[names[0]], latest_evaluation(data)
         file = state.file if state else ""
         yield Finding(
             severity="notice",
             confidence=CERTAIN,
             title=Phrase(
                 "{state} as configured: {why}",
-                state=stopped_clause(incident, names, listed(names, 3)),
+                state=stopped_clause(data, names, listed(names, 3)),
                 why=next(iter(root_clauses([root])), root.text),
             ),
             cause=Phrase("The constraint is {id}.", id=root.element) if root.element else "",
-            evidence=Obstacles(file, (root,), is_after_failure=False).proof(incident),
+            evidence=Obstacles(file, (root,), is_after_failure=False).proof(data),
             claim=Claim(resources=tuple(names), depth=Depth.ADVICE),
         )
 
 
-def _merge_notices(incident: Incident, disabled: list[Finding]) -> list[Finding]:
+def _merge_notices(data: ClusterData, disabled: list[Finding]) -> list[Finding]:
     """Merge the notices about disabled resources into one, leaving errors separate."""
     notices = [finding for finding in disabled if finding.severity == "notice"]
     if len(notices) <= 1:
@@ -161,7 +161,7 @@ def _merge_notices(incident: Incident, disabled: list[Finding]) -> list[Finding]
     names = tuple(name for finding in notices for name in finding.claim.resources)
     commands = (step for finding in notices for step in finding.remedy[1:])
     combined = notices[0]._replace(
-        title=Phrase("{state} because target-role is Stopped", state=stopped_clause(incident, names)),
+        title=Phrase("{state} because target-role is Stopped", state=stopped_clause(data, names)),
         cause=Phrase("An administrator stopped them; nothing failed."),
         evidence=tuple(line for finding in notices for line in finding.evidence),
         claim=Claim(resources=names),
@@ -170,11 +170,11 @@ def _merge_notices(incident: Incident, disabled: list[Finding]) -> list[Finding]
     return [*(finding for finding in disabled if finding not in notices), combined]
 
 
-def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, edges: list[ConstraintEdge]) -> Finding:
+def _disabled_finding(data: ClusterData, name: str, setting: ManualSetting, edges: list[ConstraintEdge]) -> Finding:
     """Return the finding about a disabled resource: an error if others wait for it, or if nothing else runs."""
-    dependents = [edge for edge in edges if manual_setting_of(incident, edge.dependent) is None]
+    dependents = [edge for edge in edges if manual_setting_of(data, edge.dependent) is None]
     names = [name, *(edge.dependent for edge in edges)]
-    evidence = setting.evidence + status_line_of(incident, name, "topped")
+    evidence = setting.evidence + status_line_of(data, name, "topped")
     if dependents:
         constraints = [(edge.constraint, edge.dependent) for edge in dependents if edge.constraint]
         sentences = [Phrase("{name} is disabled: {why}.", name=name, why=setting.why)]
@@ -182,23 +182,21 @@ def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, edg
             words = {"constraint": constraint.id or constraint.text, "resource": dependent}
             sentences.append(Phrase("The constraint {constraint} keeps {resource} from starting without it.", **words))
         why, cause = Phrase("{name}, which must run first, is disabled", name=name), Phrase.joined(sentences)
-        evidence += quotes(incident, [constraint.source for constraint, _ in constraints])
-        return not_started_finding(
-            incident, [edge.dependent for edge in dependents], why, cause, evidence, setting.remedy
-        )
+        evidence += quotes(data, [constraint.source for constraint, _ in constraints])
+        return not_started_finding(data, [edge.dependent for edge in dependents], why, cause, evidence, setting.remedy)
     service_names = {
-        base_name(instance.id) for instance in incident.resources if is_user_service(incident, base_name(instance.id))
+        base_name(instance.id) for instance in data.resources if is_user_service(data, base_name(instance.id))
     }
-    is_all_in_maintenance = {node.state for node in incident.nodes} == {
+    is_all_in_maintenance = {node.state for node in data.nodes} == {
         "maintenance"
     }  # the maintenance finding matters more
-    if not setting.is_disabled or (service_names <= set(stopped_everywhere(incident)) and not is_all_in_maintenance):
+    if not setting.is_disabled or (service_names <= set(stopped_everywhere(data)) and not is_all_in_maintenance):
         cause = Phrase("Somebody set this. No operation failed.")
-        return not_started_finding(incident, names, setting.why, cause, evidence, setting.remedy)
+        return not_started_finding(data, names, setting.why, cause, evidence, setting.remedy)
     return Finding(
         severity="notice",
         confidence=CERTAIN,
-        title=Phrase("{state} because {why}", state=stopped_clause(incident, names), why=setting.why),
+        title=Phrase("{state} because {why}", state=stopped_clause(data, names), why=setting.why),
         cause=Phrase("An administrator stopped it; nothing failed."),
         resource=name,
         evidence=evidence,
@@ -207,23 +205,23 @@ def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, edg
     )
 
 
-def _unexplained_stop_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Report the stopped resources without a known reason: what the scheduler logs, or that nothing runs at all."""
-    refused = [finding for name in stopped for finding in _no_eligible_node_findings(incident, name)]
-    if refused or failures(incident) or pcs_no_device_warning(incident) or any(nodes_without_ping(incident)):
-        if not failures(incident):
+    refused = [finding for name in stopped for finding in _no_eligible_node_findings(data, name)]
+    if refused or failures(data) or pcs_no_device_warning(data) or any(nodes_without_ping(data)):
+        if not failures(data):
             yield from refused
         return
-    if not stopped or not any(is_node_up(incident, node.name) for node in incident.nodes):
+    if not stopped or not any(is_node_up(data, node.name) for node in data.nodes):
         return
-    if unclean := [node.name for node in unclean_nodes(incident)]:
-        yield _waiting_for_fencing_finding(incident, stopped, unclean)
+    if unclean := [node.name for node in unclean_nodes(data)]:
+        yield _waiting_for_fencing_finding(data, stopped, unclean)
         return
-    are_all_stopped = {base_name(instance.id) for instance in incident.resources} == set(stopped)
-    summary = stopped_clause(incident, stopped)
+    are_all_stopped = {base_name(instance.id) for instance in data.resources} == set(stopped)
+    summary = stopped_clause(data, stopped)
     if are_all_stopped and len(stopped) > 1:
         summary = Phrase("Nothing is running: {state}", state=summary)
-    cause, lines = _status_hint(incident, stopped[0])
+    cause, lines = _status_hint(data, stopped[0])
     yield Finding(
         severity="error" if are_all_stopped else "warning",
         confidence=LIKELY,
@@ -231,20 +229,20 @@ def _unexplained_stop_findings(incident: Incident, stopped: list[str]) -> Iterat
         cause=cause,
         resource=stopped[0],
         claim=Claim(resources=tuple(stopped), depth=Depth.STATE),
-        evidence=(*status_line_of(incident, stopped[0], "topped"), *lines),
+        evidence=(*status_line_of(data, stopped[0], "topped"), *lines),
         remedy=(
             Phrase("Check the configuration and each node's score:"),
-            *show_configuration(incident),
-            show_scores(incident),
+            *show_configuration(data),
+            show_scores(data),
         ),
     )
 
 
-def _status_hint(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evidence, ...]]:
+def _status_hint(data: ClusterData, resource: str) -> tuple[Phrase, tuple[Evidence, ...]]:
     """Return a possible reason from the status alone, with its line: a shutdown lock or a revoked ticket."""
-    if lines := status_line_of(incident, resource, "LOCKED"):
+    if lines := status_line_of(data, resource, "LOCKED"):
         return Phrase("It is locked to a node that was shut down (shutdown-lock), until that node is back."), lines
-    if lines := status_line_of(incident, "", ":", "revoked"):
+    if lines := status_line_of(data, "", ":", "revoked"):
         return Phrase(
             "A ticket is revoked. Resources that depend on a ticket run only at the site that holds it."
         ), lines
@@ -253,34 +251,32 @@ def _status_hint(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evide
     ), ()
 
 
-def _waiting_for_fencing_finding(incident: Incident, stopped: list[str], unclean: list[str]) -> Finding:
+def _waiting_for_fencing_finding(data: ClusterData, stopped: list[str], unclean: list[str]) -> Finding:
     """Return the finding that resources cannot start until the unclean nodes are fenced."""
     return not_started_finding(
-        incident,
+        data,
         stopped,
         Phrase("{nodes} must be fenced first", nodes=listed(unclean)),
         Phrase(
             "The cluster does not know what is still running there, so it starts nothing that needs fencing. If this"
             " persists, either fencing is failing or no fence device is configured."
         ),
-        status_line_of(incident, unclean[0], "UNCLEAN"),
+        status_line_of(data, unclean[0], "UNCLEAN"),
         (
             Phrase("Check which devices can fence the node, and what failed:"),
-            fence_devices_now(incident),
-            fencing_history(incident),
+            fence_devices_now(data),
+            fencing_history(data),
         ),
         confidence=LIKELY,
     )
 
 
-def _no_eligible_node_findings(incident: Incident, name: str) -> Iterator[Finding]:
+def _no_eligible_node_findings(data: ClusterData, name: str) -> Iterator[Finding]:
     """Report a stopped resource for which the scheduler reports only that no node may run it."""
-    events = [
-        event for event in events_of(incident, "cannot-run") if event.resource and base_name(event.resource) == name
-    ]
-    if not events or any(link.kind in _KINDS_NOT_ABOUT_SCORES for link in outage_chains(incident).get(name, ())):
+    events = [event for event in events_of(data, "cannot-run") if event.resource and base_name(event.resource) == name]
+    if not events or any(link.kind in _KINDS_NOT_ABOUT_SCORES for link in outage_chains(data).get(name, ())):
         return
-    related_constraints = constraints_on(incident, name)
+    related_constraints = constraints_on(data, name)
     if related_constraints:
         cause = Phrase(
             "Nothing failed. These constraints refer to it: {constraints}.",
@@ -293,15 +289,15 @@ def _no_eligible_node_findings(incident: Incident, name: str) -> Iterator[Findin
     yield Finding(
         severity="warning",
         confidence=LIKELY if related_constraints else POSSIBLE,
-        title=with_reason(not_started_clause(incident, [name]), Phrase("no node is eligible to run it")),
+        title=with_reason(not_started_clause(data, [name]), Phrase("no node is eligible to run it")),
         cause=cause,
         resource=name,
         time=utc(events[-1].time_us),
-        evidence=quotes(incident, [events[-1], *(constraint.source for constraint in related_constraints[:6])]),
+        evidence=quotes(data, [events[-1], *(constraint.source for constraint in related_constraints[:6])]),
         remedy=(
             Phrase("Check each node's score, and which constraint sets it. Then change that constraint:"),
-            show_scores(incident),
-            constraints_of(incident, name),
+            show_scores(data),
+            constraints_of(data, name),
         ),
         references=("Pacemaker Explained: location constraints, rules, utilization",),
     )

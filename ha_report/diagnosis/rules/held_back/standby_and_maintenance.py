@@ -5,7 +5,7 @@ Sources: Pacemaker Explained, on standby, maintenance-mode and is-managed-defaul
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import Configuration
@@ -29,77 +29,77 @@ from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_state
 
 
-def standby_findings(incident: Incident) -> Iterator[Finding]:
+def standby_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes that are in standby in the last known state."""
-    for node in incident.nodes:
+    for node in data.nodes:
         if node.is_in_standby:
-            yield _standby_finding(incident, node.name, by_failure="on-fail" in node.lowercase_state)
+            yield _standby_finding(data, node.name, by_failure="on-fail" in node.lowercase_state)
 
 
-def _standby_finding(incident: Incident, node: str, *, by_failure: bool) -> Finding:
-    facts = [fact for fact in facts_of_node(incident, node, FactKind.STANDBY) if fact.lasts]
+def _standby_finding(data: ClusterData, node: str, *, by_failure: bool) -> Finding:
+    facts = [fact for fact in facts_of_node(data, node, FactKind.STANDBY) if fact.lasts]
     statement = describe_state(facts) if facts else None
-    state = statement.text if statement else standby_clause(incident, [node])
+    state = statement.text if statement else standby_clause(data, [node])
     sources = statement.sources if statement else ()
     return Finding(
         severity="notice",
         confidence=CERTAIN,
         title=Phrase("{state}: no resources can run there", state=state),
-        cause=_why_in_standby(incident, node, by_failure=by_failure),
+        cause=_why_in_standby(data, node, by_failure=by_failure),
         node=node,
         time=utc(facts[0].time_us) if facts and facts[0].begin.earliest_us else None,
         claim=Claim(facts=tuple(fact.id for fact in facts if fact.begin.earliest_us)),
         evidence=(
-            *quotes(incident, sources),
-            *status_line_of(incident, node, "tandby"),
-            *_standby_attribute_line(incident, node),
+            *quotes(data, sources),
+            *status_line_of(data, node, "tandby"),
+            *_standby_attribute_line(data, node),
         ),
-        remedy=tuple(_steps_to_end_standby(incident, node, by_failure=by_failure)),
+        remedy=tuple(_steps_to_end_standby(data, node, by_failure=by_failure)),
     )
 
 
-def _why_in_standby(incident: Incident, node: str, *, by_failure: bool) -> str:
+def _why_in_standby(data: ClusterData, node: str, *, by_failure: bool) -> str:
     if by_failure:
         return Phrase("An operation with on-fail=standby failed there.")
     if any(
         (event.node, event.value, event.reason) == (node, "standby", "environment")
-        for event in events_of(incident, "online-status")
+        for event in events_of(data, "online-status")
     ):
         return Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.")
     return Phrase("An administrator requested this.")
 
 
-def _steps_to_end_standby(incident: Incident, node: str, *, by_failure: bool) -> Iterator[str]:
+def _steps_to_end_standby(data: ClusterData, node: str, *, by_failure: bool) -> Iterator[str]:
     if by_failure:
         yield Phrase("When the cause of the failure is fixed, clean up, which also takes the node out of standby:")
         yield from dict.fromkeys(
-            cleanup(incident, failure.resource, node) for failure in failures(incident) if failure.node == node
+            cleanup(data, failure.resource, node) for failure in failures(data) if failure.node == node
         )
         return
-    if len(active_nodes(incident)) == 1:
+    if len(active_nodes(data)) == 1:
         yield Phrase(
             "There is no spare node while {node} is in standby. If that was meant to be temporary, bring it back online:",
             node=node,
         )
     else:
         yield Phrase("Take {node} out of standby when it is ready:", node=node)
-    yield from node_command(incident, "unstandby", node)
+    yield from node_command(data, "unstandby", node)
 
 
-def _standby_attribute_line(incident: Incident, node: str) -> tuple[Evidence, ...]:
+def _standby_attribute_line(data: ClusterData, node: str) -> tuple[Evidence, ...]:
     """Return the line of the configuration that puts the node in standby."""
-    for file in reversed(incident.facts):
+    for file in reversed(data.facts):
         if isinstance(file.facts, Configuration) and file.facts.nodes.get(node, {}).get("standby") in TRUE:
-            lines = incident.quotes.around(Source(file.file, 1), 0, 400)
+            lines = data.quotes.around(Source(file.file, 1), 0, 400)
             return tuple(line for line in lines if "standby" in line.text)[:1]
     return ()
 
 
-def maintenance_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def maintenance_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Report that the cluster or nodes are in maintenance mode: an error if resources are down because of it."""
-    nodes = [node.name for node in incident.nodes if node.is_in_maintenance]
-    is_cluster_wide = is_cluster_in_maintenance(incident)
-    is_unmanaged_by_default = properties_of(incident).get("is-managed-default", "true").lower() in FALSE
+    nodes = [node.name for node in data.nodes if node.is_in_maintenance]
+    is_cluster_wide = is_cluster_in_maintenance(data)
+    is_unmanaged_by_default = properties_of(data).get("is-managed-default", "true").lower() in FALSE
     if not nodes and not is_cluster_wide and not is_unmanaged_by_default:
         return
     if is_cluster_wide:
@@ -108,24 +108,22 @@ def maintenance_findings(incident: Incident, stopped: list[str]) -> Iterator[Fin
         setting = ("is-managed-default", "true")
     else:
         setting = None
-    node_commands = (command for node in nodes for command in node_command(incident, "unmaintenance", node))
-    end_commands = set_property(incident, *setting) if setting else tuple(node_commands)
-    if dead := list(dead_services(incident)):
-        yield _unnoticed_failure_finding(incident, dead, end_commands)
+    node_commands = (command for node in nodes for command in node_command(data, "unmaintenance", node))
+    end_commands = set_property(data, *setting) if setting else tuple(node_commands)
+    if dead := list(dead_services(data)):
+        yield _unnoticed_failure_finding(data, dead, end_commands)
         return
-    source = property_source(incident, "maintenance-mode", "is-managed-default")
+    source = property_source(data, "maintenance-mode", "is-managed-default")
     down = stopped if is_cluster_wide or is_unmanaged_by_default else []
     if down:
-        title = with_reason(not_started_clause(incident, down), Phrase("the whole cluster is in maintenance"))
+        title = with_reason(not_started_clause(data, down), Phrase("the whole cluster is in maintenance"))
     elif is_cluster_wide or is_unmanaged_by_default:
         title = Phrase("The whole cluster is in maintenance: nothing is started, stopped or recovered there")
     else:
-        title = Phrase(
-            "{state}: nothing is started, stopped or recovered there", state=maintenance_clause(incident, nodes)
-        )
+        title = Phrase("{state}: nothing is started, stopped or recovered there", state=maintenance_clause(data, nodes))
     yield Finding(
         severity="error" if down else "notice",
-        claim=Claim(resources=tuple(down), stated=ids_of(*facts_at_end(incident, FactKind.MAINTENANCE))),
+        claim=Claim(resources=tuple(down), stated=ids_of(*facts_at_end(data, FactKind.MAINTENANCE))),
         confidence=CERTAIN,
         title=title,
         cause=Phrase(
@@ -135,9 +133,9 @@ def maintenance_findings(incident: Incident, stopped: list[str]) -> Iterator[Fin
         resource=down[0] if down else None,
         node=nodes[0] if nodes else None,
         evidence=(
-            *quotes(incident, [source]),
-            *status_line_of(incident, nodes[0] if nodes else "", "aintenance"),
-            *status_line_of(incident, "Resource management is DISABLED"),
+            *quotes(data, [source]),
+            *status_line_of(data, nodes[0] if nodes else "", "aintenance"),
+            *status_line_of(data, "Resource management is DISABLED"),
         ),
         remedy=(
             Phrase("Turn off maintenance mode when the work is done. The cluster then recovers failed resources:"),
@@ -146,7 +144,7 @@ def maintenance_findings(incident: Incident, stopped: list[str]) -> Iterator[Fin
     )
 
 
-def _unnoticed_failure_finding(incident: Incident, dead: list[DeadService], end_commands: tuple[str, ...]) -> Finding:
+def _unnoticed_failure_finding(data: ClusterData, dead: list[DeadService], end_commands: tuple[str, ...]) -> Finding:
     """Return the finding that services died unnoticed, as the cluster monitors nothing in maintenance mode."""
     return Finding(
         confidence=LIKELY,
@@ -163,9 +161,9 @@ def _unnoticed_failure_finding(incident: Incident, dead: list[DeadService], end_
         resource=dead[0].resource,
         node=dead[0].node,
         evidence=(
-            *quotes(incident, [property_source(incident, "maintenance-mode", "is-managed-default")]),
+            *quotes(data, [property_source(data, "maintenance-mode", "is-managed-default")]),
             *(line for service in dead for line in service.evidence),
-            *status_line_of(incident, dead[0].resource, "tarted"),
+            *status_line_of(data, dead[0].resource, "tarted"),
         ),
         remedy=(
             Phrase(

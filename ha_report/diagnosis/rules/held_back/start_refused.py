@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import TRUE, properties_of, property_source
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
@@ -18,15 +18,13 @@ from ha_report.times import utc
 from ha_report.wording.phrases import abbreviated_list, listed
 
 
-def down_since_us(incident: Incident, names: Sequence[str]) -> int | None:
+def down_since_us(data: ClusterData, names: Sequence[str]) -> int | None:
     """Return when the first of the resources stopped; None if no log shows it."""
-    return min(
-        (gap.begin_us for gap in downtime(incident) if gap.end_us is None and gap.resource in names), default=None
-    )
+    return min((gap.begin_us for gap in downtime(data) if gap.end_us is None and gap.resource in names), default=None)
 
 
 def not_started_finding(
-    incident: Incident,
+    data: ClusterData,
     names: Sequence[str],
     why: str,
     cause: str,
@@ -40,40 +38,38 @@ def not_started_finding(
     """Return the finding "vip and app are not started: ..."."""
     return Finding(
         confidence=confidence,
-        title=_headline(incident, names, why),
+        title=_headline(data, names, why),
         cause=cause,
         resource=names[0],
         claim=Claim(resources=tuple(names), includes_quorum=lacks_quorum),
         node=node,
-        time=utc(down_since_us(incident, names)),
+        time=utc(down_since_us(data, names)),
         evidence=evidence,
         remedy=remedy,
-        verify=(watch(incident),),
+        verify=(watch(data),),
     )
 
 
-def _headline(incident: Incident, names: Sequence[str], why: str) -> str:
+def _headline(data: ClusterData, names: Sequence[str], why: str) -> str:
     """Return the title, with as many of the names as fit."""
     titles = [
-        with_reason(not_started_clause(incident, names, resources), why)
+        with_reason(not_started_clause(data, names, resources), why)
         for resources in (abbreviated_list(names), listed(names, 3), listed(names, 1))
     ]
     return next((title for title in titles if len(title) <= LONGEST_HEADLINE), min(titles, key=len))
 
 
-def is_cluster_in_maintenance(incident: Incident) -> bool:
+def is_cluster_in_maintenance(data: ClusterData) -> bool:
     """Say whether the whole cluster is in maintenance mode, by its properties or a status output."""
-    is_set = properties_of(incident).get("maintenance-mode", "false").lower() in TRUE
-    return is_set or bool(
-        status_line_of(incident, "Resource management is DISABLED") and not stop_all_evidence(incident)
-    )
+    is_set = properties_of(data).get("maintenance-mode", "false").lower() in TRUE
+    return is_set or bool(status_line_of(data, "Resource management is DISABLED") and not stop_all_evidence(data))
 
 
-def stop_all_evidence(incident: Incident) -> tuple[Evidence, ...]:
+def stop_all_evidence(data: ClusterData) -> tuple[Evidence, ...]:
     """Return the lines that show stop-all-resources=true.
 
     crm_mon then has the same headline as in maintenance mode: `cluster_maint_mode_text()` in lib/pengine/pe_output.c.
     """
-    is_set = properties_of(incident).get("stop-all-resources", "").lower() in TRUE
-    setting = quotes(incident, [property_source(incident, "stop-all-resources")]) if is_set else ()
-    return (*setting, *status_line_of(incident, "will keep all resources stopped"))
+    is_set = properties_of(data).get("stop-all-resources", "").lower() in TRUE
+    setting = quotes(data, [property_source(data, "stop-all-resources")]) if is_set else ()
+    return (*setting, *status_line_of(data, "will keep all resources stopped"))

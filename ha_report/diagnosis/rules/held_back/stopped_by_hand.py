@@ -9,7 +9,7 @@ flags in a status; `order_actions()` and "unrunnable stop" in lib/pacemaker/pcmk
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import FALSE, parents_of, resource_of, states_of
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import ConfiguredResource
@@ -41,66 +41,64 @@ class ManualSetting(NamedTuple):
     remedy: tuple[str, ...]
 
 
-def manual_setting_of(incident: Incident, name: str) -> ManualSetting | None:
+def manual_setting_of(data: ClusterData, name: str) -> ManualSetting | None:
     """Return the setting that keeps a resource down: its own, or that of its group or clone."""
-    resource = resource_of(incident, name)
-    for holder in (resource, *parents_of(incident, name)):
+    resource = resource_of(data, name)
+    for holder in (resource, *parents_of(data, name)):
         if holder is None:
             continue
         if holder.meta.get("target-role", "").lower() == "stopped":
-            return _disabled_setting(incident, holder.id, _line_of_meta(incident, holder))
+            return _disabled_setting(data, holder.id, _line_of_meta(data, holder))
         if holder.meta.get("is-managed", "true").lower() in FALSE:
-            return _unmanaged_setting(incident, holder.id, _line_of_meta(incident, holder))
-    return _setting_from_status(incident, name)
+            return _unmanaged_setting(data, holder.id, _line_of_meta(data, holder))
+    return _setting_from_status(data, name)
 
 
-def _setting_from_status(incident: Incident, name: str) -> ManualSetting | None:
-    states = [state for state in states_of(incident, name) if state.role == "Stopped"]
-    line = status_line_of(incident, name, "topped")
+def _setting_from_status(data: ClusterData, name: str) -> ManualSetting | None:
+    states = [state for state in states_of(data, name) if state.role == "Stopped"]
+    line = status_line_of(data, name, "topped")
     if states and line and _DISABLED.search(line[0].text):
-        return _disabled_setting(incident, name, line)
-    is_unmanaged = any(state.managed is False for state in states) and not is_cluster_in_maintenance(incident)
-    return _unmanaged_setting(incident, name, line) if is_unmanaged else None
+        return _disabled_setting(data, name, line)
+    is_unmanaged = any(state.managed is False for state in states) and not is_cluster_in_maintenance(data)
+    return _unmanaged_setting(data, name, line) if is_unmanaged else None
 
 
-def _disabled_setting(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
+def _disabled_setting(data: ClusterData, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
     return ManualSetting(
         is_disabled=True,
         why=Phrase("target-role of {resource} is Stopped", resource=holder),
         evidence=evidence,
-        remedy=(Phrase("If it should run, start it again:"), *start(incident, holder)),
+        remedy=(Phrase("If it should run, start it again:"), *start(data, holder)),
     )
 
 
-def _unmanaged_setting(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
+def _unmanaged_setting(data: ClusterData, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
     return ManualSetting(
         is_disabled=False,
         why=Phrase("{resource} is not managed (is-managed=false, or maintenance)", resource=holder),
         evidence=evidence,
-        remedy=(Phrase("Let the cluster manage it again:"), *manage(incident, holder)),
+        remedy=(Phrase("Let the cluster manage it again:"), *manage(data, holder)),
     )
 
 
-def _line_of_meta(incident: Incident, resource: ConfiguredResource) -> tuple[Evidence, ...]:
-    lines = incident.quotes.around(resource.source, 0, 60)
+def _line_of_meta(data: ClusterData, resource: ConfiguredResource) -> tuple[Evidence, ...]:
+    lines = data.quotes.around(resource.source, 0, 60)
     meta = next((line for line in lines if "target-role" in line.text or "is-managed" in line.text), None)
-    return (meta,) if meta else quotes(incident, [resource.source])
+    return (meta,) if meta else quotes(data, [resource.source])
 
 
-def unmanaged_running_findings(incident: Incident) -> Iterator[Finding]:
+def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the running resources that are not managed: an error if something there waits for their stop."""
-    if is_cluster_in_maintenance(incident):
+    if is_cluster_in_maintenance(data):
         return
-    maintenance_nodes = {node.name for node in incident.nodes if node.is_in_maintenance}
-    states = [
-        state for state in incident.resources if _is_running_unmanaged(state) and state.node not in maintenance_nodes
-    ]
-    stopping = _pending_stop_evidence(incident) if states else ()
-    if not states or (len(states) == len([state for state in incident.resources if state.runs]) and not stopping):
+    maintenance_nodes = {node.name for node in data.nodes if node.is_in_maintenance}
+    states = [state for state in data.resources if _is_running_unmanaged(state) and state.node not in maintenance_nodes]
+    stopping = _pending_stop_evidence(data) if states else ()
+    if not states or (len(states) == len([state for state in data.resources if state.runs]) and not stopping):
         return
     names = list(dict.fromkeys(base_name(state.id) for state in states))
     nodes = list(dict.fromkeys(state.node for state in states if state.node))
-    blocked_members = _earlier_in_groups(incident, names)
+    blocked_members = _earlier_in_groups(data, names)
     examples = Phrase(", such as {names}", names=listed(blocked_members)) if blocked_members else ""
     waits = Phrase(
         "It also cannot stop what must stop after it{others}, so a shutdown of the node or of the cluster waits forever.",
@@ -117,7 +115,7 @@ def unmanaged_running_findings(incident: Incident) -> Iterator[Finding]:
             "{state} and is not managed: the cluster neither stops nor recovers it",
             "{state} and are not managed: the cluster neither stops nor recovers them",
             len(names),
-            state=running_clause(incident, names, nodes),
+            state=running_clause(data, names, nodes),
         )
     yield Finding(
         severity="error" if stopping else "warning",
@@ -128,18 +126,18 @@ def unmanaged_running_findings(incident: Incident) -> Iterator[Finding]:
         ),
         resource=names[0],
         node=states[0].node,
-        evidence=(*status_line_of(incident, names[0], "unmanaged"), *stopping),
+        evidence=(*status_line_of(data, names[0], "unmanaged"), *stopping),
         remedy=(
             Phrase(
                 "Let the cluster manage it again. A pending stop then proceeds and stops the service; a service that"
                 " has failed in the meantime is recovered:"
             ),
-            *(command for name in names for command in manage(incident, name)),
+            *(command for name in names for command in manage(data, name)),
             Phrase(
                 "To stop the cluster but leave the services running, put the whole cluster in maintenance mode first."
             ),
         ),
-        verify=(Phrase("Check that no resource is unmanaged:"), watch(incident)),
+        verify=(Phrase("Check that no resource is unmanaged:"), watch(data)),
     )
 
 
@@ -147,12 +145,12 @@ def _is_running_unmanaged(state: ResourceState) -> bool:
     return state.managed is False and state.role in RUNNING and not (state.failed or state.blocked) and bool(state.node)
 
 
-def _earlier_in_groups(incident: Incident, names: list[str]) -> list[str]:
+def _earlier_in_groups(data: ClusterData, names: list[str]) -> list[str]:
     """Return the group members that precede `names`, and can therefore stop only after them."""
-    holders = dict.fromkeys(state.parent for state in incident.resources if state.parent)
+    holders = dict.fromkeys(state.parent for state in data.resources if state.parent)
     groups = [
-        *(parent.children for name in names for parent in parents_of(incident, name) if parent.kind == "group"),
-        *(tuple(base_name(state.id) for state in incident.resources if state.parent == holder) for holder in holders),
+        *(parent.children for name in names for parent in parents_of(data, name) if parent.kind == "group"),
+        *(tuple(base_name(state.id) for state in data.resources if state.parent == holder) for holder in holders),
     ]
     earlier = [
         member
@@ -162,11 +160,11 @@ def _earlier_in_groups(incident: Incident, names: list[str]) -> list[str]:
     return [name for name in dict.fromkeys(earlier) if name not in names]
 
 
-def _pending_stop_evidence(incident: Incident) -> tuple[Evidence, ...]:
+def _pending_stop_evidence(data: ClusterData) -> tuple[Evidence, ...]:
     """Return the evidence that the stop of a node or resource is pending."""
-    stopped_nodes = {event.writer for event in events_of(incident, "stack-stopped")}
-    stopping_events = [event for event in events_of(incident, "stack-stopping") if event.writer not in stopped_nodes]
+    stopped_nodes = {event.writer for event in events_of(data, "stack-stopped")}
+    stopping_events = [event for event in events_of(data, "stack-stopping") if event.writer not in stopped_nodes]
     if stopping_events:
-        return quotes(incident, stopping_events[-1:])
-    lines = (line for text in pasted_text(incident).values() for line in text)
+        return quotes(data, stopping_events[-1:])
+    lines = (line for text in pasted_text(data).values() for line in text)
     return tuple(line for line in lines if _STOPPING.search(line.text))[:2]

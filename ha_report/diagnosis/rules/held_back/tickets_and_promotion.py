@@ -6,7 +6,7 @@ Sources: Pacemaker Explained, on ticket constraints and promotion scores; crm_ti
 import re
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import (
     DRBD_CONSTRAINT_PREFIX,
     MINUS_INFINITY,
@@ -47,58 +47,56 @@ from ha_report.wording.phrases import listed
 _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 
 
-def ticket_and_promotion_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def ticket_and_promotion_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Report why resources without any failure do not run, if the configuration and the state prove it."""
-    forbidden = {finding.resource: finding for finding in _forbidden_promotion_findings(incident, stopped)}
+    forbidden = {finding.resource: finding for finding in _forbidden_promotion_findings(data, stopped)}
     yield from forbidden.values()
-    yield from (
-        finding for finding in _unpromoted_clone_findings(incident, stopped) if finding.resource not in forbidden
-    )
-    yield from _missing_ticket_findings(incident, stopped)
+    yield from (finding for finding in _unpromoted_clone_findings(data, stopped) if finding.resource not in forbidden)
+    yield from _missing_ticket_findings(data, stopped)
 
 
-def _forbidden_promotion_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def _forbidden_promotion_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Yield findings for clones that have running instances, none of which the CIB allows to be promoted."""
-    for name, instances in _unpromoted_clones(incident).items():
-        blocking = promotion_obstacles(incident, name)
+    for name, instances in _unpromoted_clones(data).items():
+        blocking = promotion_obstacles(data, name)
         if blocking is None or (
-            blocking.roots[0].kind == "no-promotion-score" and _has_other_cause(incident, name, blocking)
+            blocking.roots[0].kind == "no-promotion-score" and _has_other_cause(data, name, blocking)
         ):
             continue
         dependents = [
-            other for other in stopped if _is_colocated_with_promoted(incident, other, instances[0].parent or name)
+            other for other in stopped if _is_colocated_with_promoted(data, other, instances[0].parent or name)
         ]
         why = next(iter(root_clauses(blocking.roots[:1]) and root_clauses(blocking.roots)), blocking.roots[0].text)
-        title = with_reason(unpromoted_clause(incident, name), why)
+        title = with_reason(unpromoted_clause(data, name), why)
         full_title = title + _dependents_suffix(dependents)
         is_intended = blocking.roots[0].kind == "not-to-be-promoted" and not dependents
         yield Finding(
             severity="notice" if is_intended else "error",
             confidence=LIKELY,
             title=full_title if len(full_title) <= LONGEST_HEADLINE else title,
-            parts=blocking.parts(incident, title),
+            parts=blocking.parts(data, title),
             resource=name,
             claim=Claim(resources=(name, *dependents)),
-            evidence=blocking.proof(incident),
-            remedy=(*blocking.remedy(incident), *_promotion_score_steps(incident, blocking)),
-            verify=(Phrase("Check that one instance is promoted:"), watch_attributes(incident)),
+            evidence=blocking.proof(data),
+            remedy=(*blocking.remedy(data), *_promotion_score_steps(data, blocking)),
+            verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
         )
 
 
-def _has_other_cause(incident: Incident, name: str, blocking: Obstacles) -> bool:
+def _has_other_cause(data: ClusterData, name: str, blocking: Obstacles) -> bool:
     """Say whether missing promotion scores only follow from a failure, a pending fencing or lost quorum."""
-    is_unsettled = is_blocked_by_lost_quorum(incident) or bool(unclean_nodes(incident))
-    has_failed = blocking.is_after_failure and any(failure.resource == name for failure in failures(incident))
+    is_unsettled = is_blocked_by_lost_quorum(data) or bool(unclean_nodes(data))
+    has_failed = blocking.is_after_failure and any(failure.resource == name for failure in failures(data))
     return is_unsettled or (has_failed and blocking.roots[0].value is None)
 
 
-def _promotion_score_steps(incident: Incident, blocking: Obstacles) -> Iterator[str]:
+def _promotion_score_steps(data: ClusterData, blocking: Obstacles) -> Iterator[str]:
     if any(root.kind == "no-promotion-score" for root in blocking.roots):
         yield Phrase(
             "Repair the replication, and the agent raises the scores. Do not raise one by hand: that instance may lack"
             " data. Check them:"
         )
-        yield watch_attributes(incident)
+        yield watch_attributes(data)
 
 
 def _dependents_suffix(names: list[str]) -> str:
@@ -109,39 +107,37 @@ def _dependents_suffix(names: list[str]) -> str:
     )
 
 
-def _unpromoted_clone_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Yield findings for running clones without a promoted instance, with the resources that wait for one.
 
     Nothing is reported while quorum is missing, or a node is unclean or joining: other rules cover that.
     """
-    states = {node.name: (node.state or "online").lower() for node in incident.nodes}
-    if is_blocked_by_lost_quorum(incident) or not all(
+    states = {node.name: (node.state or "online").lower() for node in data.nodes}
+    if is_blocked_by_lost_quorum(data) or not all(
         state.startswith(("online", "standby", "offline")) for state in states.values()
     ):
         return
     offline = [name for name, state in states.items() if state.startswith("offline")]
-    failed = {failure.resource for failure in failures(incident)}
-    for name, instances in _unpromoted_clones(incident).items():
-        clone = next((resource for resource in parents_of(incident, name) if resource.kind != "group"), None)
+    failed = {failure.resource for failure in failures(data)}
+    for name, instances in _unpromoted_clones(data).items():
+        clone = next((resource for resource in parents_of(data, name) if resource.kind != "group"), None)
         role = clone.meta.get("target-role", "").lower() if clone else ""
         if name in failed or role in ("slave", "unpromoted", "stopped"):
             continue
         clone_id = clone.id if clone else instances[0].parent or name
-        if _is_colocated_with_stopped(incident, {clone_id, name}, failed):
+        if _is_colocated_with_stopped(data, {clone_id, name}, failed):
             continue
-        dependents = [other for other in stopped if _is_colocated_with_promoted(incident, other, clone_id)]
-        unrelated = stopped if not dependents and next(configurations(incident), None) is None else []
-        locations = constraints_on(incident, name, "location")
+        dependents = [other for other in stopped if _is_colocated_with_promoted(data, other, clone_id)]
+        unrelated = stopped if not dependents and next(configurations(data), None) is None else []
+        locations = constraints_on(data, name, "location")
         bans = [
             constraint
             for constraint in locations
             if constraint.score in MINUS_INFINITY and is_for_promoted_role(constraint)
         ]
-        colocations = [
-            constraint for constraint in constraints(incident, "colocation") if clone_id in constraint.resources
-        ]
-        title = despite_running(incident, unpromoted_clause(incident, name, _clone_label(clone_id, name)), name)
-        stopped_suffix = Phrase("; {state}", state=stopped_clause(incident, unrelated, listed(unrelated)))
+        colocations = [constraint for constraint in constraints(data, "colocation") if clone_id in constraint.resources]
+        title = despite_running(data, unpromoted_clause(data, name, _clone_label(clone_id, name)), name)
+        stopped_suffix = Phrase("; {state}", state=stopped_clause(data, unrelated, listed(unrelated)))
         cause = Phrase(
             "The cluster promotes an instance only on a node where it has a promotion score. The"
             " agent sets this score (master-{resource}) once the instance can be promoted. A location constraint"
@@ -157,27 +153,25 @@ def _unpromoted_clone_findings(incident: Incident, stopped: list[str]) -> Iterat
             cause=cause + _promotion_ban_sentence(bans) + _newer_data_sentence(offline),
             resource=name,
             claim=Claim(resources=(name, *dependents)),
-            evidence=quotes(incident, [constraint.source for constraint in (*bans, clone, *colocations) if constraint]),
+            evidence=quotes(data, [constraint.source for constraint in (*bans, clone, *colocations) if constraint]),
             remedy=(
                 Phrase("Check the promotion scores. If there are none, the agent's log shows why:"),
-                show_scores(incident),
-                watch_attributes(incident),
+                show_scores(data),
+                watch_attributes(data),
             ),
-            verify=(Phrase("Check that one instance is promoted:"), watch_attributes(incident)),
+            verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
         )
 
 
-def _is_colocated_with_stopped(incident: Incident, names: set[str], failed: set[str]) -> bool:
+def _is_colocated_with_stopped(data: ClusterData, names: set[str], failed: set[str]) -> bool:
     """Say whether the clone must be colocated with a resource that is down after a failure or ban."""
     colocations = (
-        edge
-        for edge in constraint_edges(incident)
-        if edge.kind == "colocation" and edge.constraint and edge.is_mandatory
+        edge for edge in constraint_edges(data) if edge.kind == "colocation" and edge.constraint and edge.is_mandatory
     )
     primaries = [edge.needed for edge in colocations if edge.dependent in names]
-    required = {*primaries, *(inner for name in primaries for inner in primitives_in(incident, name))}
-    return any(is_down_now(incident, name) for name in required & failed) or not required.isdisjoint(
-        hidden_banned_resources(incident)
+    required = {*primaries, *(inner for name in primaries for inner in primitives_in(data, name))}
+    return any(is_down_now(data, name) for name in required & failed) or not required.isdisjoint(
+        hidden_banned_resources(data)
     )
 
 
@@ -211,20 +205,20 @@ def _clone_label(clone: str, resource: str) -> str:
     return Phrase("{clone} ({resource})", clone=clone, resource=resource)
 
 
-def _unpromoted_clones(incident: Incident) -> dict[str, list[ResourceState]]:
+def _unpromoted_clones(data: ClusterData) -> dict[str, list[ResourceState]]:
     """Return the running instances of promotable clones without a promoted instance."""
     instances_by_name: dict[str, list[ResourceState]] = {}
-    for instance in incident.resources:
+    for instance in data.resources:
         if instance.node and (
-            instance.role in (*UNPROMOTED, *PROMOTED) or (instance.runs and is_promotable(incident, instance.id))
+            instance.role in (*UNPROMOTED, *PROMOTED) or (instance.runs and is_promotable(data, instance.id))
         ):
             instances_by_name.setdefault(_shared_name(instance), []).append(instance)
     return {
         name: instances
         for name, instances in instances_by_name.items()
         if not any(instance.role in PROMOTED for instance in instances)
-        and name not in stopped_as_configured(incident)
-        and not is_hana_out_of_sync(incident, name)
+        and name not in stopped_as_configured(data)
+        and not is_hana_out_of_sync(data, name)
     }
 
 
@@ -234,21 +228,21 @@ def _shared_name(instance: ResourceState) -> str:
     return instance.parent if instance.parent and is_replica else base_name(instance.id)
 
 
-def _is_colocated_with_promoted(incident: Incident, name: str, clone: str) -> bool:
+def _is_colocated_with_promoted(data: ClusterData, name: str, clone: str) -> bool:
     """Say whether a colocation constraint binds a resource to the promoted instance of the clone."""
-    names = name_and_parent_names(incident, name)
+    names = name_and_parent_names(data, name)
     role_pairs = (
         {edge.dependent, edge.needed}
-        for edge in constraint_edges(incident)
+        for edge in constraint_edges(data)
         if edge.kind == "colocation" and edge.is_role_specific
     )
     return any(clone in pair and pair & names for pair in role_pairs)
 
 
-def _missing_ticket_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def _missing_ticket_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Report the stopped resources that may run only while this cluster has a ticket."""
-    for constraint in constraints(incident, "ticket"):
-        names = [name for name in stopped if name_and_parent_names(incident, name) & set(constraint.resources)]
+    for constraint in constraints(data, "ticket"):
+        names = [name for name in stopped if name_and_parent_names(data, name) & set(constraint.resources)]
         if not names:
             continue
         match = _TICKET.search(constraint.text)
@@ -260,7 +254,7 @@ def _missing_ticket_findings(incident: Incident, stopped: list[str]) -> Iterator
                 "{state}: it needs the ticket {ticket}",
                 "{state}: they need the ticket {ticket}",
                 len(names),
-                state=not_started_clause(incident, names, listed(names)),
+                state=not_started_clause(data, names, listed(names)),
                 ticket=ticket,
             ),
             cause=Phrase(
@@ -269,7 +263,7 @@ def _missing_ticket_findings(incident: Incident, stopped: list[str]) -> Iterator
             ),
             resource=names[0],
             claim=Claim(resources=tuple(names)),
-            evidence=quotes(incident, [constraint.source]),
-            remedy=tuple(grant_ticket(incident, ticket)),
+            evidence=quotes(data, [constraint.source]),
+            remedy=tuple(grant_ticket(data, ticket)),
             verify=(Phrase("The ticket must be granted:"), SHOW_TICKETS),
         )

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.diagnosis.advice import show_scores
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains, unintended_outages
@@ -18,27 +18,27 @@ from ha_report.translation import Phrase
 
 
 @rule("service-down", topic=Topic.HELD_BACK, after_others=True)
-def service_down(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
+def service_down(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say what the scheduler makes of a service that is down, if no other finding explains that."""
     explained = {name for finding in findings for name in finding.claim.outages}
-    down = sorted(name for name in unintended_outages(incident) - explained if is_down_now(incident, name))
-    if not down or not latest_evaluation(incident):
+    down = sorted(name for name in unintended_outages(data) - explained if is_down_now(data, name))
+    if not down or not latest_evaluation(data):
         return
-    for first, edges in blocking_roots(incident, down).items():
+    for first, edges in blocking_roots(data, down).items():
         names = [first, *(edge.dependent for edge in edges)]
-        blocking = obstacles(incident).get(first)
+        blocking = obstacles(data).get(first)
         if blocking and all(root.kind != "unexplained" for root in blocking.roots):
-            finding = finding_on_obstacles(incident, names, blocking)
+            finding = finding_on_obstacles(data, names, blocking)
             is_surplus = all(root.kind == "clone-node-max" for root in blocking.roots)  # each node has its replica
             yield finding._replace(severity="warning") if is_surplus else finding
         elif not explained:
-            yield _no_obstacle_finding(incident, names)
+            yield _no_obstacle_finding(data, names)
 
 
-def _no_obstacle_finding(incident: Incident, names: list[str]) -> Finding:
-    is_planned = any(link.kind == "starts" for link in outage_chains(incident).get(names[0], ()))
+def _no_obstacle_finding(data: ClusterData, names: list[str]) -> Finding:
+    is_planned = any(link.kind == "starts" for link in outage_chains(data).get(names[0], ()))
     why = Phrase("the start is still pending") if is_planned else Phrase("the reason is not known")
-    proof = quotes(incident, resource_location(incident, names[0]).sources[:1])
-    steps = Phrase("Check what the cluster plans, and each node's score:"), show_scores(incident)
-    finding = not_started_finding(incident, names, why, "", proof, steps, confidence=LIKELY)
+    proof = quotes(data, resource_location(data, names[0]).sources[:1])
+    steps = Phrase("Check what the cluster plans, and each node's score:"), show_scores(data)
+    finding = not_started_finding(data, names, why, "", proof, steps, confidence=LIKELY)
     return finding._replace(severity="warning", claim=finding.claim._replace(depth=Depth.STATE))

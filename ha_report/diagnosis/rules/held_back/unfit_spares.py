@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import properties_of
 from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.model.core import PROMOTED, base_name
@@ -19,64 +19,64 @@ from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
 
-def unhealthy_node_findings(incident: Incident) -> Iterator[Finding]:
+def unhealthy_node_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield a finding for nodes whose health bans resources, unless an outage finding already reports them."""
-    if properties_of(incident).get("node-health-strategy", "none") == "none":
+    if properties_of(data).get("node-health-strategy", "none") == "none":
         return
-    state = latest_evaluation(incident)
+    state = latest_evaluation(data)
     if state is None:
         return
     from ha_report.placement.reasons.banned_from_node import bad_health_reason  # noqa: PLC0415 - few clusters use node health
 
-    reported = {link.node for links in outage_chains(incident).values() for link in links if link.kind == "health"}
+    reported = {link.node for links in outage_chains(data).values() for link in links if link.kind == "health"}
     bans = (location for location in state.placement.cluster.locations if location.id == "node-health")
     nodes = {node.name: node for ban in bans for node in ban.nodes.values() if ban.scores[node.id] <= -INFINITY}
     if names := sorted(name for name, node in nodes.items() if node.online and name not in reported):
         subject = Phrase("Bad health keeps resources off {nodes}", nodes=listed(names, 3))
-        yield _finding(incident, subject, [bad_health_reason(nodes[name], "") for name in names])
+        yield _finding(data, subject, [bad_health_reason(nodes[name], "") for name in names])
 
 
-def unpromotable_replica_findings(incident: Incident) -> Iterator[Finding]:
+def unpromotable_replica_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield findings for promoted resources whose replicas all have negative promotion scores."""
-    for name in sorted({base_name(row.id) for row in incident.resources if row.role in PROMOTED}):
-        replicas = [answer for answer in latest_answers(incident, name) if answer.role == "Unpromoted"]
+    for name in sorted({base_name(row.id) for row in data.resources if row.role in PROMOTED}):
+        replicas = [answer for answer in latest_answers(data, name) if answer.role == "Unpromoted"]
         scores = [
             reason
             for answer in replicas
             for reason in answer.reasons
             if reason.kind == "no-promotion-score" and reason.value
         ]
-        if replicas and len(scores) == len(replicas) and not is_hana_out_of_sync(incident, name):
-            finding = _finding(incident, Phrase("No replica of {resource} can take over", resource=name), scores)
+        if replicas and len(scores) == len(replicas) and not is_hana_out_of_sync(data, name):
+            finding = _finding(data, Phrase("No replica of {resource} can take over", resource=name), scores)
             steps = (
                 Phrase(
                     "Repair the replication, and the agent raises the scores. Do not raise one by hand: that instance may lack data. Check them:"
                 ),
-                watch_attributes(incident),
+                watch_attributes(data),
             )
             yield finding._replace(resource=name, remedy=steps)
 
 
-def is_hana_out_of_sync(incident: Incident, resource: str) -> bool:
+def is_hana_out_of_sync(data: ClusterData, resource: str) -> bool:
     """Say whether HANA's replication explains the promotion scores of a resource.  Its own rule reports that."""
-    if not has_hana(incident):
+    if not has_hana(data):
         return False
     from ha_report.vendors.hana_replication import prevents_takeover  # noqa: PLC0415 - only for HANA
 
-    return prevents_takeover(incident, resource)
+    return prevents_takeover(data, resource)
 
 
-def _finding(incident: Incident, subject: str, reasons: list[Reason]) -> Finding:
-    state, chains = latest_evaluation(incident), tuple(with_origins(incident, reason) for reason in reasons)
+def _finding(data: ClusterData, subject: str, reasons: list[Reason]) -> Finding:
+    state, chains = latest_evaluation(data), tuple(with_origins(data, reason) for reason in reasons)
     blocking = Obstacles(state.file if state else "", chains, is_after_failure=False)
     title = Phrase("{title}: {why}", title=subject, why=root_clauses(chains)[0])
     return Finding(
         severity="warning",
         confidence=LIKELY,
         title=title,
-        parts=blocking.parts(incident, title),
+        parts=blocking.parts(data, title),
         node=reasons[0].node,
-        evidence=blocking.proof(incident),
-        remedy=blocking.remedy(incident),
+        evidence=blocking.proof(data),
+        remedy=blocking.remedy(data),
         claim=Claim(lacks_redundancy=True),
     )

@@ -6,7 +6,7 @@ What each kind of message means is in `ha_report/knowledge/data/lone_reports.tom
 import re
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import collected_nodes, configurations
 from ha_report.cluster.event_lookups import cluster_events, events_of, quotes
 from ha_report.cluster.model.core import Event, Source
@@ -53,70 +53,67 @@ _LEFTOVER = lazy_compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `c
 
 
 @rule("lone-report", after_others=True)
-def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
+def lone_report(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say what the most serious message in a log means, if no other rule finds a cause and no recovery follows it."""
-    is_alone = has_only_notices(incident, findings)
+    is_alone = has_only_notices(data, findings)
     if not (is_alone or any(finding.claim.outages and finding.claim.is_cause_unknown for finding in findings)):
         return
     quoted = {(line.file, line.line) for finding in findings for line in finding.evidence}
     reported_nodes = {finding.node for finding in findings if finding.node and finding.time}
     for symptom in event_symptoms():
-        if symptom.event is None or ((incident.snapshots or not is_alone) and not symptom.beside_status):
+        if symptom.event is None or ((data.snapshots or not is_alone) and not symptom.beside_status):
             continue
         events = [
             event
-            for event in events_of(incident, symptom.event)
-            if _matches_symptom(symptom, event) and _is_still_relevant(incident, event)
+            for event in events_of(data, symptom.event)
+            if _matches_symptom(symptom, event) and _is_still_relevant(data, event)
         ]
         if symptom.severity != "error":  # an existing notice about the node is more specific
             events = [event for event in events if event.node not in reported_nodes]
         if events and (is_alone or quoted.isdisjoint((event.file, event.line) for event in events)):
-            yield _finding_with_reason(incident, symptom, events)
+            yield _finding_with_reason(data, symptom, events)
             return
 
 
-def _finding_with_reason(incident: Incident, symptom: Symptom, events: list[Event]) -> Finding:
+def _finding_with_reason(data: ClusterData, symptom: Symptom, events: list[Event]) -> Finding:
     """Return the finding on a message.  If the log gives the reason for a fencing, that replaces the possible ones."""
     event = events[0]
     is_plain = event.kind == "fencing-scheduled" or (fencing_succeeded(event) and event.node != event.writer)
-    if not is_plain or (stated := reason_for_fencing(incident, event)) is None:
-        return _finding(incident, symptom, events, FindingFrame())
+    if not is_plain or (stated := reason_for_fencing(data, event)) is None:
+        return _finding(data, symptom, events, FindingFrame())
     reason, line = stated
     frame = FindingFrame(lambda clause: Phrase("{title}: {why}", title=clause, why=reason.clause))
-    finding = _finding(incident, symptom, events, frame)
-    return finding._replace(cause="", evidence=(*quotes(incident, [line]), *finding.evidence), remedy=(reason.step,))
+    finding = _finding(data, symptom, events, frame)
+    return finding._replace(cause="", evidence=(*quotes(data, [line]), *finding.evidence), remedy=(reason.step,))
 
 
-def finding_for_message(incident: Incident, event: Event) -> Finding | None:
+def finding_for_message(data: ClusterData, event: Event) -> Finding | None:
     """Return the finding for a message on its own; None if it is unknown, or superseded by other files or later lines."""
-    if incident.snapshots or any(configurations(incident)):
+    if data.snapshots or any(configurations(data)):
         return None
     symptom = next(
         (symptom for symptom in event_symptoms() if symptom.event == event.kind and _matches_symptom(symptom, event)),
         None,
     )
-    if symptom and _is_still_relevant(incident, event):
-        return _finding(incident, symptom, [event], FindingFrame())
+    if symptom and _is_still_relevant(data, event):
+        return _finding(data, symptom, [event], FindingFrame())
     return None
 
 
-def _is_still_relevant(incident: Incident, event: Event) -> bool:
-    if is_during_set_up(event.time_us, end_of_set_up(incident)) or (
-        event.time_us is None and collected_nodes(incident)
-    ):
+def _is_still_relevant(data: ClusterData, event: Event) -> bool:
+    if is_during_set_up(event.time_us, end_of_set_up(data)) or (event.time_us is None and collected_nodes(data)):
         return False
-    if is_about_other_unit(incident, event.program, event.text) and not _ends_log_without_cluster(incident, event):
+    if is_about_other_unit(data, event.program, event.text) and not _ends_log_without_cluster(data, event):
         return False
     source = Source(event.file, event.line)
     return not (
-        cluster_recovered_after(incident, source, event.time_us, event.resource)
-        or is_node_accounted_for(incident, event)
+        cluster_recovered_after(data, source, event.time_us, event.resource) or is_node_accounted_for(data, event)
     )
 
 
-def _ends_log_without_cluster(incident: Incident, event: Event) -> bool:
+def _ends_log_without_cluster(data: ClusterData, event: Event) -> bool:
     """Say whether the event is at the end of the files, and they contain no cluster data."""
-    return not (incident.snapshots or cluster_events(incident)) and is_at_the_end(incident, event.time_us)
+    return not (data.snapshots or cluster_events(data)) and is_at_the_end(data, event.time_us)
 
 
 def _matches_symptom(symptom: Symptom, event: Event) -> bool:
@@ -127,7 +124,7 @@ def _matches_symptom(symptom: Symptom, event: Event) -> bool:
     return symptom.succeeded is None or fencing_succeeded(event) == symptom.succeeded
 
 
-def _finding(incident: Incident, symptom: Symptom, events: list[Event], frame: FindingFrame) -> Finding:
+def _finding(data: ClusterData, symptom: Symptom, events: list[Event], frame: FindingFrame) -> Finding:
     event = events[0]._replace(node=None) if is_about_unnamed_dc(events[0]) else events[0]
     names = {name: str(value) for name in _PLACEHOLDER_FIELDS if (value := getattr(event, name))}
     draft = Finding(
@@ -136,21 +133,21 @@ def _finding(incident: Incident, symptom: Symptom, events: list[Event], frame: F
         node=event.node,
         resource=event.resource,
         time=utc(event.time_us),
-        evidence=quotes(incident, events[:_MAX_QUOTED]),
+        evidence=quotes(data, events[:_MAX_QUOTED]),
     )
-    trouble = from_failures.trouble_of_reports(incident, TroubleKind.MESSAGE, events[:_MAX_QUOTED], names)
+    trouble = from_failures.trouble_of_reports(data, TroubleKind.MESSAGE, events[:_MAX_QUOTED], names)
     match = FoundSymptom(symptom, {}, agent_known=False, message=event.text)
-    finding = investigate_draft(incident, draft, trouble, frame, match)
+    finding = investigate_draft(data, draft, trouble, frame, match)
     if symptom.event == "cannot-run":
-        return _with_leftover_constraints(incident, finding)
+        return _with_leftover_constraints(data, finding)
     return finding
 
 
-def _with_leftover_constraints(incident: Incident, finding: Finding) -> Finding:
+def _with_leftover_constraints(data: ClusterData, finding: Finding) -> Finding:
     """Add any constraints left by a move or ban of the resource that appear in the pasted text."""
     if finding.resource is None:
         return finding
-    lines = [line for text in pasted_text(incident).values() for line in text]
+    lines = [line for text in pasted_text(data).values() for line in text]
     lines_by_constraint = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
     leftovers = {name: line for name, line in lines_by_constraint.items() if _is_constraint_of(name, finding.resource)}
     if not leftovers:
@@ -164,7 +161,7 @@ def _with_leftover_constraints(incident: Incident, finding: Finding) -> Finding:
         evidence=(*finding.evidence, *leftovers.values()),
         remedy=(
             Phrase("Remove the constraint that the move left behind. The cluster may then move the resource:"),
-            clear_bans(incident, finding.resource),
+            clear_bans(data, finding.resource),
             *finding.remedy,
         ),
     )

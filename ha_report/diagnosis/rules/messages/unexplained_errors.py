@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source, base_name
 from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent
@@ -58,32 +58,32 @@ class _ErrorGroup(NamedTuple):
 
 
 @rule("unexplained-errors", after_others=True)
-def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
+def unexplained_errors(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Quote the errors of cluster daemons and agents that no other finding explains, the clearest first.
 
     Messages that healthy clusters log at a start or stop are left out.  If nothing else is found, the pasted errors of
     other programs count, too.
     """
-    error_groups = _cluster_errors(incident, _explained_messages(incident, findings)) if _errors(incident) else []
-    if has_only_notices(incident, findings):
-        if symptom_match := symptom_without_context(_unresolved_lines(incident, error_groups)):
-            yield _symptom_finding(incident, *symptom_match)
+    error_groups = _cluster_errors(data, _explained_messages(data, findings)) if _errors(data) else []
+    if has_only_notices(data, findings):
+        if symptom_match := symptom_without_context(_unresolved_lines(data, error_groups)):
+            yield _symptom_finding(data, *symptom_match)
             return
-        error_groups = _with_pasted_errors(incident, error_groups)
+        error_groups = _with_pasted_errors(data, error_groups)
     if error_groups:
-        finding, event = _finding(incident, error_groups), error_groups[0].first.event
-        if event and len(error_groups) == 1 and (known_finding := finding_for_message(incident, event)):
+        finding, event = _finding(data, error_groups), error_groups[0].first.event
+        if event and len(error_groups) == 1 and (known_finding := finding_for_message(data, event)):
             finding = known_finding._replace(symptom=None, claim=finding.claim)  # it still ranks as a quotation
         yield finding
-    elif not findings and (harmless := _selected_harmless_errors(incident)):
-        yield _harmless_finding(incident, harmless)
+    elif not findings and (harmless := _selected_harmless_errors(data)):
+        yield _harmless_finding(data, harmless)
 
 
-def _cluster_errors(incident: Incident, covered: set[str]) -> list[_ErrorGroup]:
+def _cluster_errors(data: ClusterData, covered: set[str]) -> list[_ErrorGroup]:
     """Group the errors of daemons and agents that are not `covered`: critical first, then by clarity and frequency."""
     groups: dict[tuple[str | None, ...], list[Event]] = defaultdict(list)
-    set_up_us = end_of_set_up(incident)
-    for event, normalized_text in _errors(incident).items():
+    set_up_us = end_of_set_up(data)
+    for event, normalized_text in _errors(data).items():
         if normalized_text not in covered and not (
             is_during_set_up(event.time_us, set_up_us) or is_harmless(event.text)
         ):
@@ -110,31 +110,29 @@ def _line_of(event: Event, writer: str | None) -> PastedLine:
     )
 
 
-def _unresolved_lines(incident: Incident, error_groups: Sequence[_ErrorGroup]) -> list[PastedLine]:
+def _unresolved_lines(data: ClusterData, error_groups: Sequence[_ErrorGroup]) -> list[PastedLine]:
     """Return the error lines after which the cluster did not recover, except from resources with a logged result."""
-    gathered = (group.first for group in error_groups[:_MAX_EVIDENCE] if group.first.line.file in incident.gathered)
+    gathered = (group.first for group in error_groups[:_MAX_EVIDENCE] if group.first.line.file in data.gathered)
     lines = (
-        line
-        for line in gathered
-        if not cluster_recovered_after(incident, line.source, line.event and line.event.time_us)
+        line for line in gathered if not cluster_recovered_after(data, line.source, line.event and line.event.time_us)
     )
-    with_results = {base_name(event.resource) for event in controller_operation_events(incident) if event.resource}
+    with_results = {base_name(event.resource) for event in controller_operation_events(data) if event.resource}
     # Fence plugins do not name the resource that they belong to.
     return [
         line
-        for line in (*unresolved_lines(incident), *lines)
+        for line in (*unresolved_lines(data), *lines)
         if line.writer not in with_results and not (with_results and line.writer and "/" in line.writer)
     ]
 
 
-def _with_pasted_errors(incident: Incident, error_groups: list[_ErrorGroup]) -> list[_ErrorGroup]:
+def _with_pasted_errors(data: ClusterData, error_groups: list[_ErrorGroup]) -> list[_ErrorGroup]:
     """Prefer the pasted errors if one is clearer than the cluster's. If there are no errors, fall back to warnings."""
-    lines = [line for line in unresolved_lines(incident) if line.is_sure]
+    lines = [line for line in unresolved_lines(data) if line.is_sure]
     others = [line for line in lines if not (line.event and _is_error(line.event))]
     if error_groups and not (others and others[0].clarity > max(group.first.clarity for group in error_groups)):
         return error_groups
-    if not (lines or incident.snapshots or cluster_has_worked(incident)):
-        lines = sorted(filter(_is_warning, unresolved_lines(incident)), key=lambda line: -clarity(line.message))
+    if not (lines or data.snapshots or cluster_has_worked(data)):
+        lines = sorted(filter(_is_warning, unresolved_lines(data)), key=lambda line: -clarity(line.message))
     return [_ErrorGroup(line._replace(message=bare_message(line.message)), 1) for line in lines]
 
 
@@ -147,17 +145,17 @@ def _is_warning(line: PastedLine) -> bool:
     return bool(_WARNING.search(line.line.text)) or ("INFO: " in line.line.text and is_complaint(line.message))
 
 
-def _selected_harmless_errors(incident: Incident) -> list[Event]:
+def _selected_harmless_errors(data: ClusterData) -> list[Event]:
     """Return the harmless errors if the input contains nothing else: the user must have selected them."""
-    errors = _errors(incident)
-    if not errors or len(errors) < len(cluster_events(incident)) or incident.snapshots or incident.gathered:
+    errors = _errors(data)
+    if not errors or len(errors) < len(cluster_events(data)) or data.snapshots or data.gathered:
         return []
-    lines = (line for text in pasted_text(incident).values() for line in text)
-    logged = sum(incident.fields_of(line.text).program in CLUSTER_DAEMONS for line in lines)
+    lines = (line for text in pasted_text(data).values() for line in text)
+    logged = sum(data.fields_of(line.text).program in CLUSTER_DAEMONS for line in lines)
     return [event for event in errors if logged <= len(errors) and is_harmless(event.text)]
 
 
-def _harmless_finding(incident: Incident, events: list[Event]) -> Finding:
+def _harmless_finding(data: ClusterData, events: list[Event]) -> Finding:
     """Return the answer for somebody who pasted only errors that name no cause."""
     return Finding(
         severity="notice",
@@ -166,19 +164,19 @@ def _harmless_finding(incident: Incident, events: list[Event]) -> Finding:
         cause=Phrase("Healthy clusters log it too, or it only refers to the errors before it."),
         node=events[0].writer,
         time=utc(events[0].time_us),
-        evidence=quotes(incident, events[:_MAX_EVIDENCE]),
+        evidence=quotes(data, events[:_MAX_EVIDENCE]),
         remedy=(Phrase("If something is down, give ha-report the full cluster log for that time."),),
     )
 
 
-def _explained_messages(incident: Incident, findings: Sequence[Finding]) -> set[str]:
+def _explained_messages(data: ClusterData, findings: Sequence[Finding]) -> set[str]:
     """Return the normalized messages that findings quote or that belong to failed operations.
 
     The cluster's errors about a failed resource count as explained. So do the agent's other errors, once the cause is
     proved.
     """
     quoted = {Source(line.file, line.line) for finding in findings for line in finding.evidence}
-    quoted |= {source for failure in failures(incident) for source in failure.sources}
+    quoted |= {source for failure in failures(data) for source in failure.sources}
     symptoms: dict[str | None, set[str | None]] = defaultdict(set)
     for finding in findings:
         symptoms[finding.node].add(finding.symptom)
@@ -189,10 +187,8 @@ def _explained_messages(incident: Incident, findings: Sequence[Finding]) -> set[
     errors = [finding for finding in findings if finding.severity == "error"]
     subjects = {base_name(finding.resource) for finding in errors if finding.resource}
     solved = {base_name(finding.resource) for finding in errors if finding.resource and finding.confidence == CERTAIN}
-    normalized_texts = {
-        _normalized(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)
-    }
-    for event, normalized_text in _errors(incident).items():
+    normalized_texts = {_normalized(event) for failure in failures(data) for event in lines_of_agent(data, failure)}
+    for event, normalized_text in _errors(data).items():
         covered = solved if event.kind.startswith("agent-") else subjects
         is_reaction = event.base_resource in covered
         if (
@@ -212,11 +208,11 @@ def _belongs_to_symptom(event: Event, reported: list[Symptom]) -> bool:
     )
 
 
-@per_incident
-def _errors(incident: Incident) -> dict[Event, str]:
+@per_cluster
+def _errors(data: ClusterData) -> dict[Event, str]:
     """Map the errors of daemons and agents to their normalized text, except reports of operations and fencing."""
     errors = [
-        event for event in filter(_is_error, incident.event_rows) if not event.kind.startswith(_HANDLED_KIND_PREFIXES)
+        event for event in filter(_is_error, data.event_rows) if not event.kind.startswith(_HANDLED_KIND_PREFIXES)
     ]
     distinct = {(event.kind, event.text): event for event in errors}
     normalized_texts = {key: _normalized(event) for key, event in distinct.items()}
@@ -252,7 +248,7 @@ def _writer_label(line: PastedLine, unknown: str) -> str:
     return writer
 
 
-def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
+def _finding(data: ClusterData, error_groups: list[_ErrorGroup]) -> Finding:
     """Return the finding for unrecognized errors."""
     first = error_groups[0].first
     title = Phrase(
@@ -271,7 +267,7 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
             title = counted
     full_message = Phrase("The message: {words}.", words=first.message[:_MAX_MESSAGE_LENGTH].rstrip("."))
     others = (group.first for group in error_groups[1:_MAX_QUOTED] if group.first.message != first.message)
-    if first.line.file in incident.gathered or cluster_has_worked(incident):
+    if first.line.file in data.gathered or cluster_has_worked(data):
         step = Phrase("Read the lines around them in the same log. The first error usually causes the others.")
     else:
         step = Phrase(
@@ -286,14 +282,14 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
         parts=(
             Part(Aspect.CAUSE, full_message if len(title) > LONGEST_HEADLINE else ""),
             *(
-                also_relevant(line.writer, bare_message(line.message).rstrip(".! "), quotes(incident, [line.source]))
+                also_relevant(line.writer, bare_message(line.message).rstrip(".! "), quotes(data, [line.source]))
                 for line in others
             ),
             *_error_count_parts(error_groups),
         ),
         node=first.node,
         time=utc(first.event and first.event.time_us),
-        evidence=quotes(incident, [group.first.source for group in error_groups[:_MAX_EVIDENCE]]),
+        evidence=quotes(data, [group.first.source for group in error_groups[:_MAX_EVIDENCE]]),
         remedy=(step,),
     )
 
@@ -311,13 +307,13 @@ def _error_count_parts(error_groups: list[_ErrorGroup]) -> Iterator[Part]:
         yield Part(Aspect.CAUSE, sentence)
 
 
-def _symptom_finding(incident: Incident, symptom_match: FoundSymptom, line: PastedLine) -> Finding:
+def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: PastedLine) -> Finding:
     """Return the finding for an error that matches an agent's symptom, although no failed operation is known."""
-    draft = Finding(confidence=LIKELY, node=line.node, evidence=quotes(incident, [line.source]))
+    draft = Finding(confidence=LIKELY, node=line.node, evidence=quotes(data, [line.source]))
     writer = _writer_label(line, Phrase("A service"))
     frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
     return investigate_draft(
-        incident,
+        data,
         draft,
         Trouble(TroubleKind.MESSAGE, NO_RESOURCE, line.node),
         frame,

@@ -7,7 +7,7 @@ then keep resources away from the node.
 
 from collections.abc import Collection, Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     distinct_events,
@@ -52,37 +52,37 @@ _CANNOT_FORM = "corosync-cannot-form"
 _MONITORING_FAILED = lazy_compile(r"Monitoring of \S+ failed")
 
 
-def link_findings(incident: Incident, explained_facts: Collection[str]) -> Iterator[Finding]:
+def link_findings(data: ClusterData, explained_facts: Collection[str]) -> Iterator[Finding]:
     """Report each link that went down without the loss of a node, and the nodes to which there is no link left.
 
     `explained_facts` are the facts that findings on a ping target or a watched interface explain.
     """
-    isolated = list(_all_rings_faulty_findings(incident))
+    isolated = list(_all_rings_faulty_findings(data))
     yield from isolated
     links = (
         fact
-        for fact in facts_of(incident, FactKind.LINK_DOWN)
+        for fact in facts_of(data, FactKind.LINK_DOWN)
         if fact.id not in explained_facts and (fact.others or not isolated)
     )
-    down = grouped((link for link in links if not _is_explained_by_departure(incident, link)), lambda link: link.detail)
-    silences = list(last_silences(incident))
+    down = grouped((link for link in links if not _is_explained_by_departure(data, link)), lambda link: link.detail)
+    silences = list(last_silences(data))
     no_link_reports = [silence.report for silence in silences if silence.report.kind == "link-lost"]
-    if findings := [_link_down_finding(incident, losses, no_link_reports) for losses in down.values()] or list(
-        _interface_down_findings(incident)
+    if findings := [_link_down_finding(data, losses, no_link_reports) for losses in down.values()] or list(
+        _interface_down_findings(data)
     ):
         yield from findings
-    elif not (silences or isolated or facts_of(incident, FactKind.LINK_DOWN, FactKind.SPLIT)):
-        yield from _findings_from_status(incident)
+    elif not (silences or isolated or facts_of(data, FactKind.LINK_DOWN, FactKind.SPLIT)):
+        yield from _findings_from_status(data)
     else:
-        yield from [_no_link_finding(incident, report) for report in no_link_reports] or [
-            _lost_token_finding(incident, silence) for silence in silences[:1]
+        yield from [_no_link_finding(data, report) for report in no_link_reports] or [
+            _lost_token_finding(data, silence) for silence in silences[:1]
         ]
 
 
-def _findings_from_status(incident: Incident) -> Iterator[Finding]:
+def _findings_from_status(data: ClusterData) -> Iterator[Finding]:
     """Report the first node with links that only a status shows as down, unless one of their ends is known to be away."""
-    for status in link_statuses(incident):
-        if not status.down or any(current_away_periods(incident, end) for end in (status.node, status.peer) if end):
+    for status in link_statuses(data):
+        if not status.down or any(current_away_periods(data, end) for end in (status.node, status.peer) if end):
             continue
         words = {"node": status.node, "peer": status.peer, "links": listed(link.name for link in status.down)}
         title = Phrase("The connection from {node|this node} to {peer|the others} is down on link {links}", **words)
@@ -95,49 +95,49 @@ def _findings_from_status(incident: Incident) -> Iterator[Finding]:
             confidence=CAUSE_UNKNOWN,
             title=title,
             node=status.node and name_if_known(status.node),
-            evidence=quotes(incident, [link.source for link in status.down]),
+            evidence=quotes(data, [link.source for link in status.down]),
             remedy=(*steps, networking.INTERFACES),
             verify=(LINKS,),
         )
         return
 
 
-def _is_explained_by_departure(incident: Incident, link: Fact) -> bool:
+def _is_explained_by_departure(data: ClusterData, link: Fact) -> bool:
     """Say whether a node's departure explains a lost link.
 
     An undated loss is explained by any departure or recovery.
     """
     if link.time_us is not None:
-        return is_part_of_departure(incident, link)
-    others = events_of(incident, "node-left-unclean", "stack-stopping", "stack-stopped", "stack-started")
-    return bool(others or departures(incident)) or cluster_recovered_after(incident, link.sources[0], None)
+        return is_part_of_departure(data, link)
+    others = events_of(data, "node-left-unclean", "stack-stopping", "stack-stopped", "stack-started")
+    return bool(others or departures(data)) or cluster_recovered_after(data, link.sources[0], None)
 
 
-def _interface_down_findings(incident: Incident) -> Iterator[Finding]:
+def _interface_down_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes whose corosync last reported its own interface as down, unless a node was lost."""
-    last = {event.writer: event for event in events_of(incident, "link-state") if "network interface" in event.text}
+    last = {event.writer: event for event in events_of(data, "link-state") if "network interface" in event.text}
     for node, event in last.items():
         time_us = event.time_us or 0
-        if event.value == "down" and not episodes_during(incident, (time_us, END_OF_TIME)):
+        if event.value == "down" and not episodes_during(data, (time_us, END_OF_TIME)):
             yield Finding(
                 severity="warning",
                 confidence=CERTAIN,
                 title=Phrase("corosync on {node|this node} reports that its network interface is down", node=node),
                 node=node,
                 time=utc(event.time_us),
-                evidence=quotes(incident, [event]),
+                evidence=quotes(data, [event]),
                 remedy=(Phrase("Check the interface, its cable and the switch."), networking.INTERFACES),
                 verify=(LINKS,),
             )
 
 
-def _all_rings_faulty_findings(incident: Incident) -> Iterator[Finding]:
+def _all_rings_faulty_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes that cannot form a cluster while both rings of corosync 1 or 2 are FAULTY.
 
     The general message on the cluster is quoted, so that it gets no finding of its own.
     """
-    for problem in daemon_problems(incident):
-        faulty = _faulty_rings(incident, problem.node) if problem.symptom.id == _CANNOT_FORM else []
+    for problem in daemon_problems(data):
+        faulty = _faulty_rings(data, problem.node) if problem.symptom.id == _CANNOT_FORM else []
         if len(faulty) < 2:  # noqa: PLR2004 - corosync has two rings at most
             continue
         yield Finding(
@@ -150,7 +150,7 @@ def _all_rings_faulty_findings(incident: Incident) -> Iterator[Finding]:
             parts=(Part(Aspect.OPEN, Phrase("The other nodes are down, or both ring networks are.")),),
             node=problem.node,
             time=utc(faulty[0].time_us),
-            evidence=quotes(incident, [*faulty, problem.events[0]]),
+            evidence=quotes(data, [*faulty, problem.events[0]]),
             remedy=(
                 Phrase("Check which nodes and links are up:"),
                 LINKS,
@@ -161,10 +161,10 @@ def _all_rings_faulty_findings(incident: Incident) -> Iterator[Finding]:
         )
 
 
-def _faulty_rings(incident: Incident, node: str | None) -> list[Event]:
+def _faulty_rings(data: ClusterData, node: str | None) -> list[Event]:
     """Return for each ring that is FAULTY at the end of a node's log the line that reports it."""
     faulty: dict[str | None, Event] = {}
-    for event in events_of(incident, "link-state", "stack-started"):
+    for event in events_of(data, "link-state", "stack-started"):
         if event.writer != node:
             continue
         if event.kind == "stack-started":
@@ -176,10 +176,10 @@ def _faulty_rings(incident: Incident, node: str | None) -> list[Event]:
     return list(faulty.values())
 
 
-def _lost_token_finding(incident: Incident, silence: Silence) -> Finding:
+def _lost_token_finding(data: ClusterData, silence: Silence) -> Finding:
     """Return the finding that corosync lost contact, with the fault of a network card and the fencing that followed."""
     event = silence.report
-    card = card_fault(incident, event.writer, event.time_us)
+    card = card_fault(data, event.writer, event.time_us)
     title = Phrase("{node|This node} lost contact with another node", node=event.writer)
     unknown = Part(Aspect.OPEN, Phrase("These files do not show which node it was, or whether it came back."))
     finding = Finding(
@@ -187,13 +187,13 @@ def _lost_token_finding(incident: Incident, silence: Silence) -> Finding:
         title=title,
         node=event.writer,
         time=utc(event.time_us),
-        evidence=quotes(incident, [event]),
-        parts=tuple(fact_parts(incident, silence.fenced, Aspect.IMPACT) or [unknown]),
+        evidence=quotes(data, [event]),
+        parts=tuple(fact_parts(data, silence.fenced, Aspect.IMPACT) or [unknown]),
         remedy=(Phrase("Check which nodes and links are up:"), LINKS),
         verify=(LINKS,),
     )
     if not card:
-        return finding._replace(parts=(*token_timeout_parts(incident, event.writer), *finding.parts))
+        return finding._replace(parts=(*token_timeout_parts(data, event.writer), *finding.parts))
     return finding._replace(
         title=Phrase("{title}: {why}", title=title, why=card.fault),
         evidence=merge_evidence(card.lines, finding.evidence),
@@ -201,9 +201,9 @@ def _lost_token_finding(incident: Incident, silence: Silence) -> Finding:
     )
 
 
-def _no_link_finding(incident: Incident, event: Event) -> Finding:
+def _no_link_finding(data: ClusterData, event: Event) -> Finding:
     """Return the finding that the last link to a node is down."""
-    peer = _peer(incident, event.value or "")
+    peer = _peer(data, event.value or "")
     return Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase("{node|This node} lost its last link to {peer}", node=event.writer, peer=peer),
@@ -212,7 +212,7 @@ def _no_link_finding(incident: Incident, event: Event) -> Finding:
         ),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=quotes(incident, [event]),
+        evidence=quotes(data, [event]),
         remedy=(
             Phrase("Check whether {peer} is running, then check the network to it:", peer=peer),
             LINKS,
@@ -222,11 +222,11 @@ def _no_link_finding(incident: Incident, event: Event) -> Finding:
     )
 
 
-def _peer(incident: Incident, node_id: str) -> str:
-    return node_names(incident).get(node_id) or label_for_node_id(node_id)
+def _peer(data: ClusterData, node_id: str) -> str:
+    return node_names(data).get(node_id) or label_for_node_id(node_id)
 
 
-def _link_down_finding(incident: Incident, losses: list[Fact], no_link_reports: list[Event]) -> Finding:
+def _link_down_finding(data: ClusterData, losses: list[Fact], no_link_reports: list[Event]) -> Finding:
     """Return the finding for one link or ring, which several nodes may have lost.
 
     `no_link_reports` say that none is left.
@@ -236,19 +236,19 @@ def _link_down_finding(incident: Incident, losses: list[Fact], no_link_reports: 
     node = link.node
     if len(shared) == 1 and (common := shared.pop()):
         node = name_if_known(common) or node
-    card = card_fault(incident, node, link.time_us)
+    card = card_fault(data, node, link.time_us)
     last = [report for report in no_link_reports if link.lasts and report.writer == link.node][:1]
     finding = Finding(
         severity="warning",
         confidence=CERTAIN,
-        title=headline(incident, link),
+        title=headline(data, link),
         parts=(
-            *_ring_address_parts(incident, [link]),
+            *_ring_address_parts(data, [link]),
             Part(Aspect.CAUSE, Phrase("corosync then reported that it had no link left.") if last else ""),
         ),
         node=node,
         time=utc(link.time_us),
-        evidence=quotes(incident, [*(fact.sources[0] for fact in (link, *losses[:3])), *last]),
+        evidence=quotes(data, [*(fact.sources[0] for fact in (link, *losses[:3])), *last]),
         remedy=(Phrase("Check the interface, its cable, the switch and the firewall."), networking.INTERFACES.on(node)),
         verify=(LINKS,),
         claim=Claim(facts=ids_of(link, *losses), over_us=link.end.latest_us if link.end else None),
@@ -262,48 +262,46 @@ def _link_down_finding(incident: Incident, losses: list[Fact], no_link_reports: 
     )
 
 
-def _ring_address_parts(incident: Incident, links: list[Fact]) -> Iterator[Part]:
+def _ring_address_parts(data: ClusterData, links: list[Fact]) -> Iterator[Part]:
     """Yield the address of a corosync 1 or 2 ring, which identifies its interface."""
     for link in links:
-        reports = logged_during(incident, link.node, link.span, "link-state")
+        reports = logged_during(data, link.node, link.span, "link-state")
         if report := next(
             (event for event in reports if event.value == "FAULTY" and event.reason == link.detail), None
         ):
             yield Part(Aspect.CAUSE, Phrase("That ring uses the address {address}.", address=report.node))
 
 
-def ethmonitor_findings(incident: Incident) -> Iterator[Finding]:
+def ethmonitor_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield a finding for each interface that ethmonitor declared down."""
-    lines = (
-        event for event in timed_events_of(incident, "agent-error", "agent-warning") if event.program == "ethmonitor"
-    )
+    lines = (event for event in timed_events_of(data, "agent-error", "agent-warning") if event.program == "ethmonitor")
     reports = distinct_events(line for line in lines if line.resource and _MONITORING_FAILED.search(line.text))
     for group in grouped(reports, lambda event: (event.resource, event.writer)).values():
         if error := next((event for event in group if event.kind == "agent-error"), None):
-            yield _dead_interface_finding(incident, error)
+            yield _dead_interface_finding(data, error)
 
 
-def _dead_interface_finding(incident: Incident, error: TimedEvent) -> Finding:
+def _dead_interface_finding(data: ClusterData, error: TimedEvent) -> Finding:
     node, monitor, time_us = error.writer, error.resource, error.time_us
-    card, links = card_fault(incident, node, time_us), links_of_node(incident, node, time_us)
+    card, links = card_fault(data, node, time_us), links_of_node(data, node, time_us)
     finding = Finding(
         severity="warning",
         confidence=CERTAIN,
         title=Phrase("{node} lost the network link that {monitor} watches", node=node, monitor=monitor),
         parts=(
-            *fact_parts(incident, links[:1]),
-            *_ring_address_parts(incident, links[:1]),
-            *planned_move_parts(incident, node, time_us),
+            *fact_parts(data, links[:1]),
+            *_ring_address_parts(data, links[:1]),
+            *planned_move_parts(data, node, time_us),
         ),
         node=node,
         time=utc(time_us),
-        evidence=quotes(incident, [error]),
-        claim=Claim(facts=ids_of(*links, *outages_after_network_loss(incident, node, time_us))),
+        evidence=quotes(data, [error]),
+        claim=Claim(facts=ids_of(*links, *outages_after_network_loss(data, node, time_us))),
         remedy=(Phrase("Check the interface, its cable and the switch."), networking.INTERFACES.on(node)),
         verify=(
             Phrase("All links must be connected, and the attribute that {monitor} sets must be 1:", monitor=monitor),
             LINKS,
-            watch_attributes(incident),
+            watch_attributes(data),
         ),
         references=("ocf:heartbeat:ethmonitor",),
     )
@@ -316,11 +314,11 @@ def _dead_interface_finding(incident: Incident, error: TimedEvent) -> Finding:
     )
 
 
-def planned_move_parts(incident: Incident, node: str | None, time_us: int) -> Iterator[Part]:
+def planned_move_parts(data: ClusterData, node: str | None, time_us: int) -> Iterator[Part]:
     """Yield the moves that the scheduler planned after a node lost a network. They may not have been carried out."""
-    if plans := planned_moves_off(incident, node, time_us):
+    if plans := planned_moves_off(data, node, time_us):
         names = abbreviated_list(list(dict.fromkeys(plan.resource for plan in plans if plan.resource)))
         sentence = Phrase(
             "The scheduler then decided to move {resources} away from {node}.", resources=names, node=node
         )
-        yield Part(Aspect.CAUSE, sentence, quotes(incident, plans[:4]))
+        yield Part(Aspect.CAUSE, sentence, quotes(data, plans[:4]))

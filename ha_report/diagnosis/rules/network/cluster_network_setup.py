@@ -5,7 +5,7 @@ corosync logs nothing of these faults: it only receives no packets.  Source: cor
 
 from collections.abc import Iterator, Mapping
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import StackFacts
@@ -26,35 +26,33 @@ _DEFAULTS = {"mcastport": str(_DEFAULT_PORT), "knet_transport": "udp"}  # the ot
 
 
 @rule("cluster-network-setup")
-def cluster_network_setup(incident: Incident) -> Iterator[Finding]:
+def cluster_network_setup(data: ClusterData) -> Iterator[Finding]:
     """Say why nodes cannot reach each other: corosync.conf differs, a node lacks its address, or a firewall blocks it.
 
     The rule applies only while a node is offline in the last status.
     """
-    if separated_nodes(incident) is None and not any(node.is_offline for node in incident.nodes):
+    if separated_nodes(data) is None and not any(node.is_offline for node in data.nodes):
         return
-    configured = {file.path for file in incident.inputs if file.format == "corosync.conf"}
+    configured = {file.path for file in data.inputs if file.format == "corosync.conf"}
     files = {
-        file.node: file.facts
-        for file in incident.facts
-        if file.file in configured and isinstance(file.facts, StackFacts)
+        file.node: file.facts for file in data.facts if file.file in configured and isinstance(file.facts, StackFacts)
     }
-    yield from _config_difference_findings(incident, {node: facts for node, facts in files.items() if node})
-    for network in last_networks(incident):
+    yield from _config_difference_findings(data, {node: facts for node, facts in files.items() if node})
+    for network in last_networks(data):
         if (facts := files.get(network.node) or files.get(None)) is not None:
-            yield from _unusable_address_findings(incident, network, facts)
-    for node in dict.fromkeys(owner for owner, machine in machine_facts(incident) if machine.packet_filters):
-        yield from _firewall_findings(incident, node, files.get(node) or next(iter(files.values()), None))
+            yield from _unusable_address_findings(data, network, facts)
+    for node in dict.fromkeys(owner for owner, machine in machine_facts(data) if machine.packet_filters):
+        yield from _firewall_findings(data, node, files.get(node) or next(iter(files.values()), None))
 
 
-def _finding(incident: Incident, node: str | None, title: str, proof: list[Source], remedy: tuple[str, ...]) -> Finding:
+def _finding(data: ClusterData, node: str | None, title: str, proof: list[Source], remedy: tuple[str, ...]) -> Finding:
     return Finding(
         severity="warning",
         confidence=LIKELY,
         title=title,
         parts=(Part(Aspect.MEANING, Phrase("This keeps corosync traffic from reaching the other nodes.")),),
         node=node,
-        evidence=quotes(incident, proof),
+        evidence=quotes(data, proof),
         remedy=remedy,
         verify=(Phrase("Check on each node that all links are connected:"), LINKS),
     )
@@ -74,7 +72,7 @@ def _settings(facts: StackFacts) -> dict[str, tuple[str, Source]]:
     return settings
 
 
-def _config_difference_findings(incident: Incident, files: Mapping[str, StackFacts]) -> Iterator[Finding]:
+def _config_difference_findings(data: ClusterData, files: Mapping[str, StackFacts]) -> Iterator[Finding]:
     """Report the first setting that is not the same on all nodes."""
     settings = {node: _settings(facts) for node, facts in sorted(files.items())}
     for name in dict.fromkeys(name for node_settings in settings.values() for name in node_settings):
@@ -90,11 +88,11 @@ def _config_difference_findings(incident: Incident, files: Mapping[str, StackFac
             remedy = Phrase(
                 "Copy the correct file to all nodes. Then restart the cluster where it changed. This interrupts what runs there."
             )
-            yield _finding(incident, None, title, [source for _, source in values.values()], (remedy,))
+            yield _finding(data, None, title, [source for _, source in values.values()], (remedy,))
             return
 
 
-def _unusable_address_findings(incident: Incident, network: NodeNetwork, facts: StackFacts) -> Iterator[Finding]:
+def _unusable_address_findings(data: ClusterData, network: NodeNetwork, facts: StackFacts) -> Iterator[Finding]:
     """Yield findings for a node's addresses in corosync.conf that it lacks, or whose interface is down."""
     down = {base_interface_name(nic.name): nic for nic in network.interfaces if nic.up is False or nic.carrier is False}
     remedy = (
@@ -109,10 +107,10 @@ def _unusable_address_findings(incident: Incident, network: NodeNetwork, facts: 
             assigned, words = network.find_address(address), {"node": network.node, "address": address}
             if assigned is None and network.is_whole:
                 title = Phrase("{node} does not have the address {address}, which corosync.conf assigns to it", **words)
-                yield _finding(incident, network.node, title, [member.source], remedy)
+                yield _finding(data, network.node, title, [member.source], remedy)
             elif assigned and (nic := down.get(base_interface_name(assigned.interface))) is not None:
                 title = Phrase("{nic} of {node}, with corosync's address {address}, is down", nic=nic.name, **words)
-                yield _finding(incident, network.node, title, [nic.source, member.source], remedy)
+                yield _finding(data, network.node, title, [nic.source, member.source], remedy)
 
 
 def _corosync_packets(node: str | None, facts: StackFacts | None) -> Iterator[Packet]:
@@ -129,13 +127,13 @@ def _corosync_packets(node: str | None, facts: StackFacts | None) -> Iterator[Pa
             yield Packet("out", protocol, port, sender=own.get(link), receiver=peer, sender_port=port)
 
 
-def _firewall_findings(incident: Incident, owner: str | None, facts: StackFacts | None) -> Iterator[Finding]:
+def _firewall_findings(data: ClusterData, owner: str | None, facts: StackFacts | None) -> Iterator[Finding]:
     """Report a rule that stops corosync's packets, or else a firewall that has no rule to accept them.
 
     The latter lets in replies to the node's own packets, which can be enough.  So it is blamed only where nothing
     shows that the node has had contact with another.
     """
-    answers = {packet: probe_firewall(incident, owner, packet) for packet in _corosync_packets(owner, facts)}
+    answers = {packet: probe_firewall(data, owner, packet) for packet in _corosync_packets(owner, facts)}
     blocked = {packet: answer.blocked_by for packet, answer in answers.items() if answer.blocked_by}
     is_firewalld = any(answer.is_firewalld for answer in answers.values())
     node = owner or Phrase("the node")
@@ -146,22 +144,22 @@ def _firewall_findings(incident: Incident, owner: str | None, facts: StackFacts 
             node=node,
         )
         listing = networking.FIREWALLD_ZONES if is_firewalld else networking.IPTABLES_RULES
-        yield _finding(incident, owner, title, proof, (step, networking.NFTABLES_RULES, listing))
-    elif owner and facts and owner not in _nodes_with_contact(incident):
+        yield _finding(data, owner, title, proof, (step, networking.NFTABLES_RULES, listing))
+    elif owner and facts and owner not in _nodes_with_contact(data):
         for packet, default in blocked.items():
             if packet.port and (packet.direction, packet.protocol) == ("in", "udp"):
                 title = Phrase(
                     "The firewall of {node} does not open corosync's port {port}/udp", node=node, port=str(packet.port)
                 )
                 remedy = _steps_to_open_port(owner, packet.port, with_firewalld=is_firewalld)
-                yield _finding(incident, owner, title, [default.source], remedy)._replace(parts=())
+                yield _finding(data, owner, title, [default.source], remedy)._replace(parts=())
                 return
 
 
-def _nodes_with_contact(incident: Incident) -> set[str | None]:
+def _nodes_with_contact(data: ClusterData) -> set[str | None]:
     """Return the nodes that a log or a status shows in one membership with another."""
-    groups = [{event.node, event.writer} for event in events_of(incident, "node-state")]
-    groups += [{node.name for node in status.nodes if node.state == "online"} for status in incident.snapshots]
+    groups = [{event.node, event.writer} for event in events_of(data, "node-state")]
+    groups += [{node.name for node in status.nodes if node.state == "online"} for status in data.snapshots]
     return {node for group in groups if len(group) > 1 for node in group}
 
 

@@ -6,7 +6,7 @@ the ping agent; corosync-qdevice(8), and the flags and votes of corosync-quorumt
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service, property_source, stack_facts
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
@@ -49,44 +49,44 @@ from ha_report.wording.statements import describe_start
 
 
 @rule("network-link-lost", topic=Topic.NETWORK, repeats=True)
-def network_link_lost(incident: Incident) -> Iterator[Finding]:
+def network_link_lost(data: ClusterData) -> Iterator[Finding]:
     """Say that a node was cut off, lost a link or its ping target, or was frozen for some time.
 
     The node itself keeps running: a partition without quorum stops its resources, or is fenced.
     """
-    for partition in partitions(incident):
-        if not is_split_brain(incident, partition):
-            yield _partition_finding(incident, partition)
-    separated = separated_nodes(incident)
-    if separated is not None and not partitions(incident) and not both_run_resources(incident, separated):
-        yield separate_clusters_finding(incident, separated)
-    connectivity_findings = [*_lost_ping_findings(incident), *ethmonitor_findings(incident)]
+    for partition in partitions(data):
+        if not is_split_brain(data, partition):
+            yield _partition_finding(data, partition)
+    separated = separated_nodes(data)
+    if separated is not None and not partitions(data) and not both_run_resources(data, separated):
+        yield separate_clusters_finding(data, separated)
+    connectivity_findings = [*_lost_ping_findings(data), *ethmonitor_findings(data)]
     yield from connectivity_findings
-    yield from link_findings(incident, {fact for finding in connectivity_findings for fact in finding.claim.facts})
-    yield from _pause_findings(incident)
+    yield from link_findings(data, {fact for finding in connectivity_findings for fact in finding.claim.facts})
+    yield from _pause_findings(data)
 
 
-def _partition_finding(incident: Incident, partition: Partition) -> Finding:
+def _partition_finding(data: ClusterData, partition: Partition) -> Finding:
     """Return the finding for a partition.
 
     If the sides are equal, neither counts as cut off, whichever won the fence race.
     """
-    split, nodes = fact_of_partition(incident, partition), partition.cut_off or _nodes(partition)
-    losses = [episodes(incident)[departure] for departure in partition.departures]
+    split, nodes = fact_of_partition(data, partition), partition.cut_off or _nodes(partition)
+    losses = [episodes(data)[departure] for departure in partition.departures]
     absent = [loss.fact for loss in losses if loss.absence and loss.onset is Onset.CUT_OFF]
     fact = absent[0] if len(absent) == len(nodes) == 1 else split
-    still_split = split_facts(incident).get(None) if partition is partitions(incident)[-1] else None
-    conclusion = _partition_conclusion(incident, partition, fact)
+    still_split = split_facts(data).get(None) if partition is partitions(data)[-1] else None
+    conclusion = _partition_conclusion(data, partition, fact)
     reports = [departure.reports[0] for departure in partition.departures][:3]
-    stalls = stalls_of_split(incident, partition)
+    stalls = stalls_of_split(data, partition)
     sources: list[Source | Event] = [
-        *links_lost(incident, partition.begin_us)[:2],
+        *links_lost(data, partition.begin_us)[:2],
         *(stall.sources[0] for stall in stalls[:1]),
         *reports,
     ]
     return conclusion._replace(
         confidence=CERTAIN if partition.cut_off else LIKELY,
-        parts=(*conclusion.parts, *fact_parts(incident, links_of_split(incident, partition))),
+        parts=(*conclusion.parts, *fact_parts(data, links_of_split(data, partition))),
         node=conclusion.node or next(iter(partition.cut_off), None),
         claim=Claim(
             nodes=nodes,
@@ -96,39 +96,39 @@ def _partition_finding(incident: Incident, partition: Partition) -> Finding:
         ),
         time=utc(partition.begin_us),
         evidence=merge_evidence(
-            conclusion.evidence, quotes(incident, [*sources, property_source(incident, "no-quorum-policy")])
+            conclusion.evidence, quotes(data, [*sources, property_source(data, "no-quorum-policy")])
         ),
         verify=(Phrase("Check that all links are connected and all nodes are members:"), LINKS, QUORUM),
         references=("corosync.conf(5): interface, link_mode, token",),
     )
 
 
-def _partition_conclusion(incident: Incident, partition: Partition, fact: Fact) -> Finding:
+def _partition_conclusion(data: ClusterData, partition: Partition, fact: Fact) -> Finding:
     """Return the title, cause and steps: a frozen host, else a network card or the change just before."""
-    stalls = stalls_of_split(incident, partition)
+    stalls = stalls_of_split(data, partition)
     if len(stalls) == 1 and (frozen := stalls[0].node):
-        why = describe_start(incident, stalls, None).text
-        steps = tuple(stall_steps(incident, frozen, stall_seconds(stalls[0])))
+        why = describe_start(data, stalls, None).text
+        steps = tuple(stall_steps(data, frozen, stall_seconds(stalls[0])))
         return Finding(
-            title=headline(incident, fact, why),
+            title=headline(data, fact, why),
             cause=WHY_FROZEN,
-            parts=token_timeout_parts(incident, frozen),
+            parts=token_timeout_parts(data, frozen),
             remedy=steps,
         )
-    suspect = suspect_of_loss(incident, _nodes(partition), partition.begin_us)
+    suspect = suspect_of_loss(data, _nodes(partition), partition.begin_us)
     if suspect is None:
-        return _network_fault_conclusion(incident, partition, fact)
-    finding = _network_fault_conclusion(incident, partition, fact, suspect.clause)
+        return _network_fault_conclusion(data, partition, fact)
+    finding = _network_fault_conclusion(data, partition, fact, suspect.clause)
     steps = () if suspect.is_firewall and not finding.evidence else finding.remedy
     return finding._replace(parts=suspect.parts, remedy=(*suspect.steps, *steps))
 
 
-def _network_fault_conclusion(incident: Incident, partition: Partition, fact: Fact, occasion: str = "") -> Finding:
+def _network_fault_conclusion(data: ClusterData, partition: Partition, fact: Fact, occasion: str = "") -> Finding:
     for node in partition.cut_off or _nodes(partition):
-        if card := card_fault(incident, node, fact.time_us) or card_fault(incident, node, partition.begin_us):
+        if card := card_fault(data, node, fact.time_us) or card_fault(data, node, partition.begin_us):
             why = card.fault if node == fact.node else Phrase("on {node}, {fault}", node=node, fault=card.fault)
             return Finding(
-                title=headline(incident, fact, why) + occasion, node=node, evidence=card.lines, remedy=card.remedy
+                title=headline(data, fact, why) + occasion, node=node, evidence=card.lines, remedy=card.remedy
             )
     step = Phrase(
         "On {nodes|each node}, check the network to the others (cable, switch, VLAN, firewall):",
@@ -139,9 +139,9 @@ def _network_fault_conclusion(incident: Incident, partition: Partition, fact: Fa
         nodes=listed(sorted(_nodes(partition))),
     )
     return Finding(
-        title=headline(incident, fact) + occasion,
-        cause=Phrase.joined(frozen_host_sentences(incident, partition)) or cause,
-        remedy=(step, LINKS, networking.INTERFACES, *second_link_advice(incident)),
+        title=headline(data, fact) + occasion,
+        cause=Phrase.joined(frozen_host_sentences(data, partition)) or cause,
+        remedy=(step, LINKS, networking.INTERFACES, *second_link_advice(data)),
     )
 
 
@@ -149,23 +149,21 @@ def _nodes(partition: Partition) -> tuple[str, ...]:
     return tuple(name for side in partition.sides for name in side)
 
 
-def _lost_ping_findings(incident: Incident) -> Iterator[Finding]:
+def _lost_ping_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield the nodes with a ping attribute that fell to 0, unless it keeps a resource down, which is another finding."""
-    banning = banning_attributes(incident)
-    losses = [fact for fact in facts_of(incident, FactKind.PING_LOST) if fact.detail not in banning]
-    yield from (_ping_drop_finding(incident, loss) for loss in losses if loss.how == "fell")
-    for name, _, connected in nodes_without_ping(incident):
+    banning = banning_attributes(data)
+    losses = [fact for fact in facts_of(data, FactKind.PING_LOST) if fact.detail not in banning]
+    yield from (_ping_drop_finding(data, loss) for loss in losses if loss.how == "fell")
+    for name, _, connected in nodes_without_ping(data):
         if status_losses := [loss for loss in losses if loss.how == "found" and loss.detail == name]:
-            yield _zero_ping_status_finding(incident, name, status_losses, connected)
+            yield _zero_ping_status_finding(data, name, status_losses, connected)
 
 
-def _zero_ping_status_finding(incident: Incident, name: str, losses: list[Fact], others: list[str]) -> Finding:
+def _zero_ping_status_finding(data: ClusterData, name: str, losses: list[Fact], others: list[str]) -> Finding:
     """Return the finding that a status output shows the ping attribute of some nodes at 0."""
     nodes = [loss.node for loss in losses if loss.node]
-    stopped = [resource for resource in stopped_everywhere(incident) if is_user_service(incident, resource)]
-    outages = (
-        fact for resource in stopped for fact in facts_of_resource(incident, resource, FactKind.DOWN) if fact.lasts
-    )
+    stopped = [resource for resource in stopped_everywhere(data) if is_user_service(data, resource)]
+    outages = (fact for resource in stopped for fact in facts_of_resource(data, resource, FactKind.DOWN) if fact.lasts)
     if others:
         cause = Phrase(
             "The network connection of {nodes} is down or cut off: {others} can reach the target.",
@@ -177,25 +175,25 @@ def _zero_ping_status_finding(incident: Incident, name: str, losses: list[Fact],
     return Finding(
         severity="error" if stopped else "warning",
         confidence=LIKELY,
-        title=state_headline(incident, losses, Phrase("{name} is 0", name=name)),
+        title=state_headline(data, losses, Phrase("{name} is 0", name=name)),
         cause=cause,
         node=nodes[0],
-        evidence=status_line_of(incident, name, ": 0"),
+        evidence=status_line_of(data, name, ": 0"),
         claim=Claim(resources=tuple(stopped), nodes=tuple(nodes), facts=ids_of(*outages), stated=ids_of(*losses)),
         remedy=(
             Phrase("Check the network on {node}: interface, cable, switch, and the ping targets.", node=listed(nodes)),
             networking.INTERFACES,
         ),
-        verify=(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(incident)),
+        verify=(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(data)),
     )
 
 
-def _ping_drop_finding(incident: Incident, loss: Fact) -> Finding:
+def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
     node, time_us = loss.node, loss.time_us or 0
     back_us = loss.end.latest_us if loss.end else None
-    links, outages = links_of_node(incident, node, time_us), outages_after_network_loss(incident, node, time_us)
-    reports = [event for event in links_lost(incident, time_us) if node in (event.writer, event.node)]
-    names = [fact.resource for fact in outages] + [plan.resource for plan in planned_moves_off(incident, node, time_us)]
+    links, outages = links_of_node(data, node, time_us), outages_after_network_loss(data, node, time_us)
+    reports = [event for event in links_lost(data, time_us) if node in (event.writer, event.node)]
+    names = [fact.resource for fact in outages] + [plan.resource for plan in planned_moves_off(data, node, time_us)]
     return Finding(
         severity="error" if names else "warning",
         confidence=CERTAIN if reports else LIKELY,
@@ -204,51 +202,51 @@ def _ping_drop_finding(incident: Incident, loss: Fact) -> Finding:
             facts=ids_of(loss, *links, *outages),
             over_us=None if any(fact.lasts for fact in outages) else back_us,
         ),
-        title=headline(incident, loss, Phrase("{name} fell to 0", name=loss.detail)),
-        parts=(*fact_parts(incident, links[:1]), *planned_move_parts(incident, node, time_us)),
+        title=headline(data, loss, Phrase("{name} fell to 0", name=loss.detail)),
+        parts=(*fact_parts(data, links[:1]), *planned_move_parts(data, node, time_us)),
         node=node,
         time=utc(loss.time_us),
-        evidence=quotes(incident, [*loss.sources, *reports[:2]]),
+        evidence=quotes(data, [*loss.sources, *reports[:2]]),
         remedy=(
             Phrase(
                 "Check the network on {node}: interface, cable, switch, and the ping targets.",
                 node=node,
             ),
             networking.INTERFACES,
-            watch_attributes(incident),
+            watch_attributes(data),
         ),
-        verify=(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(incident)),
+        verify=(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(data)),
         references=("ocf:pacemaker:ping; Pacemaker Explained: moving resources due to connectivity changes",),
     )
 
 
-def _pause_findings(incident: Incident) -> Iterator[Finding]:
+def _pause_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the hosts that were frozen for a second or more, which looks like a lost network to the cluster."""
-    before_losses = (episode.reporter_stall or episode.stall for episode in episodes(incident).values())
+    before_losses = (episode.reporter_stall or episode.stall for episode in episodes(data).values())
     reported_nodes = {stall.node for stall in before_losses if stall}  # covered by the finding for that loss
-    unreported = (stall for stall in facts_of(incident, FactKind.STALLED) if stall.node not in reported_nodes)
+    unreported = (stall for stall in facts_of(data, FactKind.STALLED) if stall.node not in reported_nodes)
     for node, stalls in grouped(unreported, lambda stall: stall.node).items():
         longest = max(stalls, key=stall_seconds)
         repeats = Phrase(", the longest of {count} pauses", count=f"{len(stalls):,}") if len(stalls) > 1 else ""
         yield Finding(
             severity="warning",
             confidence=CAUSE_UNKNOWN,
-            title=headline(incident, longest) + repeats,
+            title=headline(data, longest) + repeats,
             claim=Claim(stated=ids_of(*stalls)),
             cause=WHY_FROZEN,
             node=node,
             time=utc(stalls[0].end.time_us if stalls[0].end else None),
-            evidence=quotes(incident, [stall.sources[0] for stall in (longest, *stalls[:3])]),
-            parts=token_timeout_parts(incident, node),
-            remedy=tuple(stall_steps(incident, node or Phrase("the node"), stall_seconds(longest))),
+            evidence=quotes(data, [stall.sources[0] for stall in (longest, *stalls[:3])]),
+            parts=token_timeout_parts(data, node),
+            remedy=tuple(stall_steps(data, node or Phrase("the node"), stall_seconds(longest))),
             references=("corosync.conf(5): token",),
         )
 
 
 @rule("quorum-device-silent")
-def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
+def quorum_device_silent(data: ClusterData) -> Iterator[Finding]:
     """Say that the configured quorum device gives no vote: the nodes do not reach its server, or it votes for others."""
-    outputs = stack_facts(incident)
+    outputs = stack_facts(data)
     silent = [facts for facts in outputs if facts.device_votes == 0]
     if silent and not any(facts.device_votes for facts in outputs):
         facts = silent[-1]
@@ -271,7 +269,7 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
             title=title,
             cause=votes if facts.expected_votes and facts.total_votes else "",
             parts=(Part(Aspect.OPEN, reasons),),
-            evidence=quotes(incident, [facts.sources["device_votes"], facts.sources.get("total_votes")]),
+            evidence=quotes(data, [facts.sources["device_votes"], facts.sources.get("total_votes")]),
             remedy=(
                 Phrase("Check on each node whether the device is connected, and if not, why:"),
                 cluster_daemons.QDEVICE_STATUS,
@@ -279,13 +277,13 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
             verify=(Phrase("The Qdevice row must show a vote:"), QUORUM),
             claim=Claim(lacks_redundancy=bool(facts.quorate)),
         )
-        yield _with_known_cause(incident, finding)
+        yield _with_known_cause(data, finding)
 
 
-def _with_known_cause(incident: Incident, finding: Finding) -> Finding:
+def _with_known_cause(data: ClusterData, finding: Finding) -> Finding:
     """Return the finding with the cause that the files show, in place of the possible causes."""
-    reason = next(why_no_device_vote(incident), None)
+    reason = next(why_no_device_vote(data), None)
     if reason is None or not (reason.file and reason.line):
         return finding
-    cause = Part(Aspect.CAUSE, reason.text + ".", quotes(incident, [Source(reason.file, reason.line)]))
+    cause = Part(Aspect.CAUSE, reason.text + ".", quotes(data, [Source(reason.file, reason.line)]))
     return finding._replace(parts=(cause,), remedy=reason.steps)

@@ -6,7 +6,7 @@ Sources: exec/totemsrp.c and totemknet.c of corosync, heartbeat.c, `crmd_ha_msg_
 from collections.abc import Iterator
 
 from ha_report.cluster.changes.earlier_settings import was_fencing_off, was_quorum_ignored
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.config.lookups import (
     agent_of,
@@ -70,157 +70,157 @@ _NETWORK_OR_KEYS = Phrase(
 
 
 @rule("split-brain", topic=Topic.SPLIT, repeats=True)
-def split_brain(incident: Incident) -> Iterator[Finding]:
+def split_brain(data: ClusterData) -> Iterator[Finding]:
     """Say that parts of the cluster ran separately, each with its own DC, and which resources ran on both, and for how long."""
-    for partition in partitions(incident):
-        if is_split_brain(incident, partition):
-            yield _split_brain_finding(incident, partition)
-    separated = separated_nodes(incident)
-    if separated is not None and not partitions(incident) and both_run_resources(incident, separated):
-        yield separate_clusters_finding(incident, separated)
+    for partition in partitions(data):
+        if is_split_brain(data, partition):
+            yield _split_brain_finding(data, partition)
+    separated = separated_nodes(data)
+    if separated is not None and not partitions(data) and both_run_resources(data, separated):
+        yield separate_clusters_finding(data, separated)
 
 
-def _multiply_active_resources(incident: Incident, partition: Partition) -> list[str]:
+def _multiply_active_resources(data: ClusterData, partition: Partition) -> list[str]:
     """Return the resources that ran twice, addresses first."""
-    names = {run.resource for run, _ in concurrent_runs_during(incident, partition)}
-    return sorted(names, key=lambda name: (not _is_address(incident, name), name))
+    names = {run.resource for run, _ in concurrent_runs_during(data, partition)}
+    return sorted(names, key=lambda name: (not _is_address(data, name), name))
 
 
-def _is_address(incident: Incident, resource: str) -> bool:
-    return agent_type(agent_of(incident, resource)) in ADDRESS_AGENTS
+def _is_address(data: ClusterData, resource: str) -> bool:
+    return agent_type(agent_of(data, resource)) in ADDRESS_AGENTS
 
 
-def _split_title(incident: Incident, split: Fact, names: list[str]) -> Phrase:
+def _split_title(data: ClusterData, split: Fact, names: list[str]) -> Phrase:
     if not names:
-        return Phrase("Split brain: {split}, and each side had its own DC", split=headline(incident, split))
+        return Phrase("Split brain: {split}, and each side had its own DC", split=headline(data, split))
     return Phrase(
         "Split brain: {split}, and both sides ran {names}",
-        split=headline(incident, split),
+        split=headline(data, split),
         names=listed(names, _MAX_NAMED),
     )
 
 
-def _split_brain_finding(incident: Incident, partition: Partition) -> Finding:
-    names, split = _multiply_active_resources(incident, partition), fact_of_partition(incident, partition)
-    is_still_split = reunion_us(incident, partition) is None
+def _split_brain_finding(data: ClusterData, partition: Partition) -> Finding:
+    names, split = _multiply_active_resources(data, partition), fact_of_partition(data, partition)
+    is_still_split = reunion_us(data, partition) is None
     remedy: list[str] = []
     if is_still_split:
-        remedy += _steps_to_join_sides(incident, partition, names)
+        remedy += _steps_to_join_sides(data, partition, names)
     else:
         remedy.append(Phrase("Repair the cluster network."))
-    remedy += second_link_advice(incident)
-    if fencing_is_off(incident):
-        remedy += turn_on_fencing(incident)
-    if not stops_without_quorum(incident):
-        remedy += require_quorum(incident)
+    remedy += second_link_advice(data)
+    if fencing_is_off(data):
+        remedy += turn_on_fencing(data)
+    if not stops_without_quorum(data):
+        remedy += require_quorum(data)
     remedy.append(
         Phrase("Then check the data of {names|the resources} for writes made on both sides.", names=listed(names))
     )
     return Finding(
-        severity="warning" if not is_still_split and is_stopped_on_all_nodes(incident) else "error",
+        severity="warning" if not is_still_split and is_stopped_on_all_nodes(data) else "error",
         confidence=CERTAIN if names or partition.active_twice_events else LIKELY,
-        title=_split_title(incident, split, names),
-        cause=Phrase.joined(_split_cause(incident, partition)),
-        parts=tuple(fact_parts(incident, links_of_split(incident, partition))),
+        title=_split_title(data, split, names),
+        cause=Phrase.joined(_split_cause(data, partition)),
+        parts=tuple(fact_parts(data, links_of_split(data, partition))),
         resource=names[0] if names else None,
         claim=Claim(
             resources=tuple(names),
-            includes_quorum=was_quorum_ignored(incident, partition.begin_us),
+            includes_quorum=was_quorum_ignored(data, partition.begin_us),
             facts=ids_of(split),
         ),
         time=utc(partition.begin_us),
-        evidence=quotes(incident, _split_sources(incident, partition)),
+        evidence=quotes(data, _split_sources(data, partition)),
         remedy=tuple(remedy),
         verify=(
             Phrase("Check on each node that all links are connected:"),
-            show_links(incident),
+            show_links(data),
         ),
         references=("Clusters from Scratch: fencing; corosync votequorum(5): two_node",),
     )
 
 
-def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
-    yield from frozen_host_sentences(incident, partition)
-    if was_fencing_off(incident, partition.begin_us):
+def _split_cause(data: ClusterData, partition: Partition) -> Iterator[str]:
+    yield from frozen_host_sentences(data, partition)
+    if was_fencing_off(data, partition.begin_us):
         yield Phrase("Fencing was off, so neither partition confirmed that the other was down.")
-    if was_quorum_ignored(incident, partition.begin_us):
+    if was_quorum_ignored(data, partition.begin_us):
         yield Phrase("Because of no-quorum-policy=ignore, each partition kept running resources without quorum.")
 
 
-def frozen_host_sentences(incident: Incident, partition: Partition) -> Iterator[str]:
+def frozen_host_sentences(data: ClusterData, partition: Partition) -> Iterator[str]:
     """Yield a sentence for each host that reported a pause at the time of a split."""
-    for stall in stalls_of_split(incident, partition):
-        yield describe_start(incident, [stall]).sentence
+    for stall in stalls_of_split(data, partition):
+        yield describe_start(data, [stall]).sentence
 
 
-def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source | Event | None]:
-    yield from links_lost(incident, partition.begin_us)[:2]
+def _split_sources(data: ClusterData, partition: Partition) -> Iterator[Source | Event | None]:
+    yield from links_lost(data, partition.begin_us)[:2]
     yield from [departure.reports[0] for departure in partition.departures][:3]
     proof = (event for departure in partition.departures for event in departure.proof)
     yield from distinct_events(event for event in proof if event.kind in ("second-dc", "node-returned"))[:2]
-    yield from (stall.sources[0] for stall in stalls_of_split(incident, partition)[:1])
+    yield from (stall.sources[0] for stall in stalls_of_split(data, partition)[:1])
     yield from partition.active_twice_events[:2]
-    yield from [run.source for pair in concurrent_runs_during(incident, partition)[:1] for run in pair]
-    yield property_source(incident, "fencing-enabled", "stonith-enabled")
-    yield property_source(incident, "no-quorum-policy")
+    yield from [run.source for pair in concurrent_runs_during(data, partition)[:1] for run in pair]
+    yield property_source(data, "fencing-enabled", "stonith-enabled")
+    yield property_source(data, "no-quorum-policy")
 
 
-def _steps_to_join_sides(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
+def _steps_to_join_sides(data: ClusterData, partition: Partition, names: list[str]) -> Iterator[str]:
     """Yield the steps to end a split brain. Stopping one side is urgent, since the data keeps diverging."""
     stopped_side = Phrase("each node that you take down")
-    yield from _steps_to_choose_side(incident, partition, names)
+    yield from _steps_to_choose_side(data, partition, names)
     yield Phrase(
         "If the cluster is still split, stop it on the side that you do not keep. This interrupts what runs there:"
     )
-    yield stop_cluster(incident, stopped_side)
-    yield from _steps_to_find_fault(incident)
+    yield stop_cluster(data, stopped_side)
+    yield from _steps_to_find_fault(data)
     yield Phrase(
         "Once the network is working again, save or merge what the stopped side has written since the split, if you need it. DRBD and replicated databases there need a resync from the side that you kept, which overwrites it.",
     )
     yield Phrase("Then start the cluster there:")
-    yield start_cluster(incident).on(stopped_side)
+    yield start_cluster(data).on(stopped_side)
 
 
-def _steps_to_choose_side(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
+def _steps_to_choose_side(data: ClusterData, partition: Partition, names: list[str]) -> Iterator[str]:
     """Yield advice on which side to keep, and which side the clients probably reach."""
     yield Phrase(
         "Decide quickly which side to keep: both are running {names|the same resources}, and their data is diverging. Keep the side that"
         " clients use, unless the other has newer data.",
         names=listed(names),
     )
-    for _, later in concurrent_runs_during(incident, partition):
-        if _is_address(incident, later.resource):
+    for _, later in concurrent_runs_during(data, partition):
+        if _is_address(data, later.resource):
             # A start announces the address to the network: run_arp_sender in heartbeat/IPaddr2 of resource-agents.
             yield Phrase(
                 "{node} was the last to start {resource}, so clients most likely reach {node}. On a client in the same network, check which MAC address it uses:",
                 node=later.node,
                 resource=later.resource,
             )
-            address = (parameters_of(incident, later.resource) or {}).get("ip")
+            address = (parameters_of(data, later.resource) or {}).get("ip")
             yield networking.NEIGHBOUR.fill(ip=address).on(Phrase("a client"))
             return
 
 
-def _steps_to_find_fault(incident: Incident) -> Iterator[str]:
+def _steps_to_find_fault(data: ClusterData) -> Iterator[str]:
     """Yield the steps to find what separates the nodes."""
-    if is_heartbeat(incident):
+    if is_heartbeat(data):
         yield Phrase("On each node, check which links are down:")
-        yield show_links(incident)
+        yield show_links(data)
     else:
         yield Phrase(
             "On each node, check which links are down, and whether a firewall drops corosync traffic (UDP 5404 to 5412):"
         )
-        yield from (show_links(incident), networking.NFTABLES_RULES, networking.IPTABLES_RULES)
+        yield from (show_links(data), networking.NFTABLES_RULES, networking.IPTABLES_RULES)
 
 
-def separate_clusters_finding(incident: Incident, separated: SeparatedNodes) -> Finding:
+def separate_clusters_finding(data: ClusterData, separated: SeparatedNodes) -> Finding:
     """Return the finding that the nodes run as separate clusters, with the reason if it is known."""
-    stopped = stopped_everywhere(incident) if lacks_quorum_by_split(incident) else []
-    down = [name for name in stopped if is_user_service(incident, name) and is_down_now(incident, name)]
-    title = with_reason(split_clause(incident, separated.nodes), _separation_clause(separated))
+    stopped = stopped_everywhere(data) if lacks_quorum_by_split(data) else []
+    down = [name for name in stopped if is_user_service(data, name) and is_down_now(data, name)]
+    title = with_reason(split_clause(data, separated.nodes), _separation_clause(separated))
     states = [
-        *facts_of(incident, FactKind.NO_QUORUM),
-        *(fact for name in down for fact in facts_of_resource(incident, name, FactKind.DOWN)),
+        *facts_of(data, FactKind.NO_QUORUM),
+        *(fact for name in down for fact in facts_of_resource(data, name, FactKind.DOWN)),
     ]
     has_cause = separated.refused or separated.loopbacks
     if not separated.mutual:
@@ -239,16 +239,16 @@ def separate_clusters_finding(incident: Incident, separated: SeparatedNodes) -> 
         ),
         confidence=confidence,
         title=title,
-        cause=Phrase.joined(_separation_sentences(incident, separated)),
+        cause=Phrase.joined(_separation_sentences(data, separated)),
         parts=(
             Part(Aspect.OPEN, "" if has_cause else _NETWORK_OR_KEYS),
-            Part(Aspect.MEANING, _duplicate_resources_sentence(incident, separated)),
+            Part(Aspect.MEANING, _duplicate_resources_sentence(data, separated)),
         ),
         node=separated.nodes[1],
         time=utc(time_us),
-        evidence=(*separated.lines, *quotes(incident, [*separated.refused, *_first_key_errors(incident, separated)])),
-        remedy=tuple(_steps_to_end_separation(incident, separated)),
-        verify=(Phrase("Check that each node sees all the others:"), watch(incident), LINKS),
+        evidence=(*separated.lines, *quotes(data, [*separated.refused, *_first_key_errors(data, separated)])),
+        remedy=tuple(_steps_to_end_separation(data, separated)),
+        verify=(Phrase("Check that each node sees all the others:"), watch(data), LINKS),
         references=("corosync.conf(5): crypto_cipher, crypto_hash, keyfile",),
     )
 
@@ -266,18 +266,18 @@ def _separation_clause(separated: SeparatedNodes) -> Phrase:
     return Phrase("they cannot see each other")
 
 
-def _first_key_errors(incident: Incident, separated: SeparatedNodes) -> list[Event]:
+def _first_key_errors(data: ClusterData, separated: SeparatedNodes) -> list[Event]:
     """Return the line with which each node began to refuse packets, as it has the reason."""
-    problems = daemon_problems(incident) if separated.refused else ()
+    problems = daemon_problems(data) if separated.refused else ()
     return [problem.events[0] for problem in problems if problem.symptom.id == "corosync-keys-differ"]
 
 
-def _keys_differ(incident: Incident, separated: SeparatedNodes) -> bool:
-    keys = (status_of(incident, node, "/etc/corosync/authkey") for node in separated.nodes)
+def _keys_differ(data: ClusterData, separated: SeparatedNodes) -> bool:
+    keys = (status_of(data, node, "/etc/corosync/authkey") for node in separated.nodes)
     return len({key.checksum for key in keys if key and key.checksum}) > 1
 
 
-def _separation_sentences(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
+def _separation_sentences(data: ClusterData, separated: SeparatedNodes) -> Iterator[str]:
     nodes = {"one": separated.nodes[0], "other": separated.nodes[1]}
     if separated.loopbacks:
         yield Phrase(
@@ -285,14 +285,14 @@ def _separation_sentences(incident: Incident, separated: SeparatedNodes) -> Iter
             " maps the node's name to that address.",
             nodes=listed(event.writer or Phrase("a node") for event in separated.loopbacks),
         )
-    elif separated.refused and _keys_differ(incident, separated):
+    elif separated.refused and _keys_differ(data, separated):
         yield Phrase("/etc/corosync/authkey differs between {one} and {other}.", **nodes)
     elif separated.refused:
         yield Phrase(
             "corosync cannot decrypt the packets from the other node. The key"
             " /etc/corosync/authkey or the crypto settings in corosync.conf differ.",
         )
-    if len(quorate := [view.node for view in last_views(incident) if view.snapshot.cluster.quorum]) == 1:
+    if len(quorate := [view.node for view in last_views(data) if view.snapshot.cluster.quorum]) == 1:
         yield Phrase("By their statuses, only the side of {node} has quorum.", node=quorate[0])
     if separated.by_members:
         yield Phrase(
@@ -302,25 +302,23 @@ def _separation_sentences(incident: Incident, separated: SeparatedNodes) -> Iter
         yield Phrase("Both nodes are up, but crm_mon on {one} and crm_mon on {other} contradict each other.", **nodes)
 
 
-def _duplicate_resources_sentence(incident: Incident, separated: SeparatedNodes) -> str:
+def _duplicate_resources_sentence(data: ClusterData, separated: SeparatedNodes) -> str:
     """Return which resources each of the two nodes shows running on itself."""
     sides = [
         {state.id for state in view.snapshot.resources if state.runs and state.node == view.node}
-        for view in last_views(incident)
+        for view in last_views(data)
         if view.node in separated.nodes
     ]
     twice = set.intersection(*sides) if len(sides) == len(separated.nodes) else set()
     names = sorted(
-        name
-        for name in map(base_name, twice)
-        if is_user_service(incident, name) and name not in multi_node_resources(incident)
+        name for name in map(base_name, twice) if is_user_service(data, name) and name not in multi_node_resources(data)
     )
     if not names:
         return ""
     return Phrase("This is a split brain: both nodes run {resources}.", resources=abbreviated_list(names))
 
 
-def _steps_to_end_separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
+def _steps_to_end_separation(data: ClusterData, separated: SeparatedNodes) -> Iterator[str]:
     if separated.loopbacks:
         names = [event.writer for event in separated.loopbacks if event.writer]
         yield Phrase(
@@ -329,18 +327,18 @@ def _steps_to_end_separation(incident: Incident, separated: SeparatedNodes) -> I
         )
         yield from filter(None, (networking.ADDRESSES_OF_NAME.fill_or_none({"name": node}) for node in separated.nodes))
     elif separated.refused:
-        if not (only_key := _keys_differ(incident, separated)):
+        if not (only_key := _keys_differ(data, separated)):
             yield Phrase("Compare the keys and the settings; they must be the same on all nodes:")
             yield COROSYNC_FILES
-        quorate = {view.node for view in last_views(incident) if view.snapshot.cluster.quorum}
+        quorate = {view.node for view in last_views(data) if view.snapshot.cluster.quorum}
         serving = {
             state.node
-            for view in last_views(incident)
+            for view in last_views(data)
             for state in view.snapshot.resources
-            if state.runs and is_user_service(incident, base_name(state.id))
+            if state.runs and is_user_service(data, base_name(state.id))
         }
         kept, other = sorted(separated.nodes, key=lambda node: (node not in serving, node not in quorate))
-        yield from copy_corosync_files(incident, kept, other, only_key=only_key)
+        yield from copy_corosync_files(data, kept, other, only_key=only_key)
     else:
         yield Phrase(
             "On each node, check which links are down, and which address corosync uses. If that is a loopback address"
@@ -350,5 +348,5 @@ def _steps_to_end_separation(incident: Incident, separated: SeparatedNodes) -> I
         yield from filter(None, (networking.ADDRESSES_OF_NAME.fill_or_none({"name": node}) for node in separated.nodes))
         yield Phrase("Check whether a firewall drops UDP 5404 to 5412:")
         yield from (networking.NFTABLES_RULES, networking.IPTABLES_RULES)
-    if both_run_resources(incident, separated):
+    if both_run_resources(data, separated):
         yield Phrase("Then check the data of {names|the resources} for writes made on both sides.")

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import collected_nodes
 from ha_report.cluster.event_lookups import distinct_events, events_of, has_time_and_writer, quotes
 from ha_report.cluster.model.configuration import CollectedNode
@@ -24,12 +24,12 @@ _TWO_NODES = 2
 _MIN_SAMPLES = 2  # pairs of lines that must agree
 
 
-def _measured_skew_findings(incident: Incident) -> Iterator[Finding]:
+def _measured_skew_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes whose clock differs from the median.
 
     With two nodes, the one closer to the collector is the reference.
     """
-    clocks = {node: node.clock_offset_s for node in collected_nodes(incident) if node.clock_offset_s is not None}
+    clocks = {node: node.clock_offset_s for node in collected_nodes(data) if node.clock_offset_s is not None}
     offsets = list(clocks.values())
     if len(offsets) > _TWO_NODES:
         reference_s = sorted(offsets)[(len(offsets) - 1) // 2]
@@ -37,10 +37,10 @@ def _measured_skew_findings(incident: Incident) -> Iterator[Finding]:
         reference_s = min(offsets, key=abs, default=0)
     for node, offset_s in clocks.items():
         if abs(offset_s - reference_s) >= CLOCKS_DIFFER_S:
-            yield _clock_finding(incident, node, offset_s - reference_s)
+            yield _clock_finding(data, node, offset_s - reference_s)
 
 
-def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float) -> Finding:
+def _clock_finding(data: ClusterData, node: CollectedNode, difference_s: float) -> Finding:
     impact = Phrase(
         "The times in the logs from {node} are also wrong from the moment its clock drifted. Time-based rules and"
         " failure-timeout do not work as configured.",
@@ -57,7 +57,7 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
         ),
         parts=(Part(Aspect.MEANING, impact),),
         node=node.name,
-        evidence=quotes(incident, [node.source]),
+        evidence=quotes(data, [node.source]),
         remedy=(
             Phrase(
                 "On {node}, check whether a time service controls the clock. Slew the clock; never step it:",
@@ -77,13 +77,13 @@ def _format_duration(seconds: float) -> str:
     return Phrase("{count} s", count=f"{seconds:.3g}")
 
 
-def _logged_skew_findings(incident: Incident) -> Iterator[Finding]:
+def _logged_skew_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes that, by their clock, began operations before the DC requested them, or much later."""
     differences: dict[tuple[str, str], list[int]] = defaultdict(list)
     lines: dict[tuple[str, str], tuple[Event, Event]] = {}
-    for request, start in _request_pairs(incident):
+    for request, start in _request_pairs(data):
         pair = request.writer, start.writer
-        if not joined_between(incident, request, start):  # else the operation had another request
+        if not joined_between(data, request, start):  # else the operation had another request
             differences[pair].append(start.time_us - request.time_us)
             lines.setdefault(pair, (request, start))
     for (dc, node), offsets in differences.items():
@@ -111,7 +111,7 @@ def _logged_skew_findings(incident: Incident) -> Iterator[Finding]:
                 parts=(Part(Aspect.MEANING, Phrase("Log lines of the two nodes are therefore in the wrong order.")),),
                 node=node,
                 time=utc(lines[dc, node][0].time_us),
-                evidence=quotes(incident, lines[dc, node]),
+                evidence=quotes(data, lines[dc, node]),
                 remedy=(
                     Phrase(
                         "On {node}, check whether a time service controls the clock. Slew the clock; never step it:",
@@ -123,14 +123,14 @@ def _logged_skew_findings(incident: Incident) -> Iterator[Finding]:
             )
 
 
-def _request_pairs(incident: Incident) -> Iterator[tuple[WriterEvent, WriterEvent]]:
+def _request_pairs(data: ClusterData) -> Iterator[tuple[WriterEvent, WriterEvent]]:
     """Pair each request of a DC to another node with that node's log line for the start of the operation."""
     requests = _by_operation(
-        (event for event in events_of(incident, "action-requested") if event.node != event.writer), "node"
+        (event for event in events_of(data, "action-requested") if event.node != event.writer), "node"
     )
     if not requests:
         return
-    starts = _by_operation(events_of(incident, "operation-requested", "operation-started"), "writer")
+    starts = _by_operation(events_of(data, "operation-requested", "operation-started"), "writer")
     for key, requested in requests.items():
         events = [event for event in starts.get(key, []) if event.kind == "operation-requested"] or starts.get(key, [])
         if len(events) == len(requested):  # so that they can be paired by their order, without a clock
@@ -151,11 +151,11 @@ def _by_operation(events: Iterable[Event], node_field: str) -> dict[tuple[object
 
 
 @rule("clock-skew")
-def clock_skew(incident: Incident) -> Iterator[Finding]:
+def clock_skew(data: ClusterData) -> Iterator[Finding]:
     """Say that the clocks of two nodes differ, so that times in their logs cannot be compared.
 
     The collector measures the difference.  Without that, it is derived from operations that a node started, by its own
     clock, before another node requested them.
     """
-    measured = list(_measured_skew_findings(incident))
-    yield from measured or _logged_skew_findings(incident)
+    measured = list(_measured_skew_findings(data))
+    yield from measured or _logged_skew_findings(data)

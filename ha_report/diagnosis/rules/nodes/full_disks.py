@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import FileSystem
@@ -23,15 +23,15 @@ _WRITTEN_BY_CLUSTER = (
 
 
 @rule("disk-full")
-def disk_full(incident: Incident) -> Iterator[Finding]:
+def disk_full(data: ClusterData) -> Iterator[Finding]:
     """Say that a file system to which the cluster writes is full, if no daemon reports it."""
     reported = {
-        event.writer for problem in daemon_problems(incident) for event in problem.events if _OUT_OF_SPACE in event.text
+        event.writer for problem in daemon_problems(data) for event in problem.events if _OUT_OF_SPACE in event.text
     }
-    for node, facts in machine_facts(incident):
+    for node, facts in machine_facts(data):
         for disk in facts.file_systems:
             if disk.used_percent >= _FULL_PERCENT and _is_written_by_cluster(disk.mount) and node not in reported:
-                yield _disk_finding(incident, node, disk)
+                yield _disk_finding(data, node, disk)
 
 
 def _is_written_by_cluster(mount: str) -> bool:
@@ -39,7 +39,7 @@ def _is_written_by_cluster(mount: str) -> bool:
     return any(PurePosixPath(directory).is_relative_to(mount) for directory in _WRITTEN_BY_CLUSTER)
 
 
-def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Finding:
+def _disk_finding(data: ClusterData, node: str | None, disk: FileSystem) -> Finding:
     state = Phrase("has no inodes left") if disk.of_inodes else Phrase("is full")
     impact = Phrase(
         "Pacemaker keeps its configuration and its logs in /var. After a failed write it no longer saves"
@@ -52,7 +52,7 @@ def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Fin
         ),
         parts=(Part(Aspect.MEANING, impact),),
         node=node,
-        evidence=quotes(incident, [disk.source]),
+        evidence=quotes(data, [disk.source]),
         remedy=(
             Phrase("Check what is using the space. Never delete anything below /var/lib/pacemaker/cib:"),
             system.LARGEST_FILES,
@@ -60,5 +60,5 @@ def _disk_finding(incident: Incident, node: str | None, disk: FileSystem) -> Fin
                 "Once you have freed space, restart Pacemaker on that node at a quiet time; until then it saves nothing."
             ),
         ),
-        verify=(Phrase("It must show less than 100 %:"), system.FREE_SPACE, watch(incident)),
+        verify=(Phrase("It must show less than 100 %:"), system.FREE_SPACE, watch(data)),
     )

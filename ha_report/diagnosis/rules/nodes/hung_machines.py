@@ -7,7 +7,7 @@ Pacemaker, for processes that survive SIGKILL.
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.boots import has_booted_since
@@ -49,52 +49,52 @@ class KernelStackFrame(NamedTuple):
 
 
 @rule("node-hung")
-def node_hung(incident: Incident) -> Iterator[Finding]:
+def node_hung(data: ClusterData) -> Iterator[Finding]:
     """Say that a whole node is hung: several resources timed out there together, and the machine itself reports trouble.
 
     The resources are then not the cause, and longer timeouts would not help.
     """
-    for hang in hangs(incident):
-        unexplained = [failure for failure in hang.timeouts if not _has_known_cause(incident, failure)]
+    for hang in hangs(data):
+        unexplained = [failure for failure in hang.timeouts if not _has_known_cause(data, failure)]
         if len({failure.resource for failure in unexplained}) > 1:
-            yield _hung_node_finding(incident, hang, unexplained)
+            yield _hung_node_finding(data, hang, unexplained)
 
 
-def _has_known_cause(incident: Incident, failure: Failure) -> bool:
-    symptom_match = symptom_of_failure(incident, failure)
+def _has_known_cause(data: ClusterData, failure: Failure) -> bool:
+    symptom_match = symptom_of_failure(data, failure)
     return symptom_match is not None and not symptom_match.symptom.restates
 
 
-def _hung_node_finding(incident: Incident, hang: Hang, group: list[Failure]) -> Finding:
+def _hung_node_finding(data: ClusterData, hang: Hang, group: list[Failure]) -> Finding:
     node, signs = hang.fact.node or "", list(hang.signs)
     names = list(dict.fromkeys(failure.resource for failure in group))
-    frame = _blocking_frame(incident, signs)
+    frame = _blocking_frame(data, signs)
     first_by_kind = {event.kind: event for event in reversed(signs)}
     frame_lines = (frame.line,) if frame else ()
     return Finding(
         claim=Claim(
-            resources=tuple(names), facts=ids_of(hang.fact, *(failed_facts(incident)[failure] for failure in group))
+            resources=tuple(names), facts=ids_of(hang.fact, *(failed_facts(data)[failure] for failure in group))
         ),
         confidence=CERTAIN,
         title=headline(
-            incident, hang.fact, Phrase("{resources} timed out there together", resources=listed(names, _MAX_NAMED))
+            data, hang.fact, Phrase("{resources} timed out there together", resources=listed(names, _MAX_NAMED))
         ),
         cause=Phrase.joined(_cause_sentences(signs, frame)),
         parts=(Part(Aspect.RULED_OUT, Phrase("The resources themselves are not the cause.")),),
         node=node,
         time=utc(group[0].time_us),
         evidence=merge_evidence(
-            (line for failure in group[:_MAX_NAMED] for line in result_lines(incident, failure)[:1]),
-            quotes(incident, first_by_kind.values()),
+            (line for failure in group[:_MAX_NAMED] for line in result_lines(data, failure)[:1]),
+            quotes(data, first_by_kind.values()),
             frame_lines,
-            quotes(incident, signs),
+            quotes(data, signs),
         ),
-        remedy=tuple(_remedy(incident, node, signs, frame)),
-        verify=(Phrase("The node must be online, and all resources must be running:"), watch(incident)),
+        remedy=tuple(_remedy(data, node, signs, frame)),
+        verify=(Phrase("The node must be online, and all resources must be running:"), watch(data)),
     )
 
 
-def _remedy(incident: Incident, node: str, signs: list[Event], frame: KernelStackFrame | None) -> Iterator[str]:
+def _remedy(data: ClusterData, node: str, signs: list[Event], frame: KernelStackFrame | None) -> Iterator[str]:
     for server in dict.fromkeys(event.value for event in signs if event.kind == "server-silent"):
         yield Phrase(
             "First check whether the NFS server {server} is up, and whether {node} can reach it. Once it responds"
@@ -102,8 +102,8 @@ def _remedy(incident: Incident, node: str, signs: list[Event], frame: KernelStac
             server=server,
             node=node,
         )
-    if not has_booted_since(incident, node, signs[-1].time_us):
-        yield from reset_hung_node(incident, node)
+    if not has_booted_since(data, node, signs[-1].time_us):
+        yield from reset_hung_node(data, node)
     yield Phrase("Find out why {node} hung. Check whether its disks and their paths respond:", node=node)
     yield from (command.on(node) for command in (system.DISK_PATHS, system.DISK_LOAD, cluster_daemons.LAST_BOOT_LOG))
     if frame:
@@ -136,14 +136,14 @@ def _cause_sentences(signs: list[Event], frame: KernelStackFrame | None) -> Iter
         yield Phrase("Agents could not even be killed: such processes are blocked in the kernel, usually on disk I/O.")
 
 
-def _blocking_frame(incident: Incident, signs: list[Event]) -> KernelStackFrame | None:
+def _blocking_frame(data: ClusterData, signs: list[Event]) -> KernelStackFrame | None:
     """Return the first function of a module in the traces of blocked processes."""
     blocked = [event for event in signs if event.kind == "task-blocked"][:_MAX_NAMED]
-    return _first_module_frame(line for event in blocked for line in _trace(incident, event))
+    return _first_module_frame(line for event in blocked for line in _trace(data, event))
 
 
-def _trace(incident: Incident, event: Event) -> list[Evidence]:
-    return incident.quotes.around(Source(event.file, event.line), 0, _TRACE_LINES)
+def _trace(data: ClusterData, event: Event) -> list[Evidence]:
+    return data.quotes.around(Source(event.file, event.line), 0, _TRACE_LINES)
 
 
 def _first_module_frame(lines: Iterable[Evidence]) -> KernelStackFrame | None:
@@ -152,20 +152,20 @@ def _first_module_frame(lines: Iterable[Evidence]) -> KernelStackFrame | None:
 
 
 @rule("kernel-bug")
-def kernel_bug(incident: Incident) -> Iterator[Finding]:
+def kernel_bug(data: ClusterData) -> Iterator[Finding]:
     """Say that the kernel of a node hit a bug, and in which module and process.
 
     Whatever uses that module may hang until the node restarts.
     """
     nodes = set()
-    for event in events_of(incident, "kernel-bug"):
+    for event in events_of(data, "kernel-bug"):
         if event.writer not in nodes:
             nodes.add(event.writer)
-            yield _kernel_bug_finding(incident, event)
+            yield _kernel_bug_finding(data, event)
 
 
-def _kernel_bug_finding(incident: Incident, event: Event) -> Finding:
-    lines = _trace(incident, event)
+def _kernel_bug_finding(data: ClusterData, event: Event) -> Finding:
+    lines = _trace(data, event)
     pointer = next((match for line in lines if (match := _INSTRUCTION_POINTER.search(line.text))), None)
     processes = [(line, match["name"]) for line in lines if (match := _PROCESS.search(line.text))][:1]
     frame = _first_module_frame(lines)
@@ -176,7 +176,7 @@ def _kernel_bug_finding(incident: Incident, event: Event) -> Finding:
         title = Phrase("The kernel on {node} hit a bug", node=node)
     fenced = []
     if frame and frame.module.startswith(_CLUSTER_MODULES):  # a shared file system replays a journal after a fencing
-        fenced = facts_during(incident, (0, event.time_us or 0), FactKind.FENCED)[-1:]
+        fenced = facts_during(data, (0, event.time_us or 0), FactKind.FENCED)[-1:]
     impact = Phrase(
         "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
     )
@@ -196,12 +196,12 @@ def _kernel_bug_finding(incident: Incident, event: Event) -> Finding:
         confidence=CERTAIN,
         title=title,
         cause=Phrase.joined(cause),
-        parts=(*fact_parts(incident, fenced), Part(Aspect.MEANING, impact)),
+        parts=(*fact_parts(data, fenced), Part(Aspect.MEANING, impact)),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=merge_evidence(quotes(incident, [event]), frame_lines, (line for line, _ in processes)),
+        evidence=merge_evidence(quotes(data, [event]), frame_lines, (line for line, _ in processes)),
         remedy=(
-            *_steps_to_restart(incident, event),
+            *_steps_to_restart(data, event),
             Phrase("If a file system was involved, unmount it on all nodes and check it before it is used again."),
             Phrase(
                 "Install the distribution's latest kernel, and report the bug to the distribution with these lines."
@@ -212,16 +212,16 @@ def _kernel_bug_finding(incident: Incident, event: Event) -> Finding:
     )
 
 
-def _steps_to_restart(incident: Incident, bug: Event) -> Iterator[str]:
+def _steps_to_restart(data: ClusterData, bug: Event) -> Iterator[str]:
     """Yield the steps to restart a machine that still runs the kernel that hit a bug."""
     node = bug.writer
-    if node and (has_booted_since(incident, node, bug.time_us) or is_node_up(incident, node) is False):
+    if node and (has_booted_since(data, node, bug.time_us) or is_node_up(data, node) is False):
         return
-    if node is None or is_only_usable_node(incident, node):
+    if node is None or is_only_usable_node(data, node):
         yield Phrase("Restart {node|the node} once another node can take over its resources.", node=node)
         return
     yield Phrase(
         "Restart {node} at a quiet time. If another node can take over, first move its resources away, which interrupts them briefly:",
         node=node,
     )
-    yield from node_command(incident, "standby", node)
+    yield from node_command(data, "standby", node)

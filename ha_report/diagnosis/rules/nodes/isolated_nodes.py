@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from datetime import datetime
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import logged_during, quotes
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import name_if_known
@@ -25,39 +25,39 @@ from ha_report.wording.phrases import listed
 _MEMBERS = lazy_compile(r"\bmembers=(\d+)|Members\[(\d+)\]")
 
 
-def isolated_node_findings(incident: Incident) -> Iterator[tuple[Finding, list[Episode]]]:
+def isolated_node_findings(data: ClusterData) -> Iterator[tuple[Finding, list[Episode]]]:
     """Yield a finding and the losses for each node that lost quorum and several peers at once, as seen by it alone."""
     groups: dict[tuple[str, datetime | None], list[Episode]] = defaultdict(list)
-    for departure, episode in episodes(incident).items():
+    for departure, episode in episodes(data).items():
         if departure.kind in ("lost", "left") and len(episode.fact.others) == 1:
             noticed = utc(departure.time_us)
             groups[episode.fact.others[0], noticed and noticed.replace(microsecond=0)].append(episode)
     for (node, _), lost in groups.items():
-        if len(lost) == 1 or is_reported_only_by_cut_off_nodes(incident, lost[0].departure):
+        if len(lost) == 1 or is_reported_only_by_cut_off_nodes(data, lost[0].departure):
             continue
-        if quorum := quorum_lost_in(incident, lost[0]):
-            yield _cut_off_finding(incident, node, lost, quorum), lost
+        if quorum := quorum_lost_in(data, lost[0]):
+            yield _cut_off_finding(data, node, lost, quorum), lost
 
 
-def _likely_cause(incident: Incident, node: str, period: TimeRange | None, faults: list[Event]) -> Phrase:
+def _likely_cause(data: ClusterData, node: str, period: TimeRange | None, faults: list[Event]) -> Phrase:
     """Return the likeliest cause: a fault of a node's own network explains more than many crashes."""
     if faults:
         return Phrase("its network interface {name} failed", name=faults[0].reason)
-    reports = logged_during(incident, node, period, "quorum", "membership")
+    reports = logged_during(data, node, period, "quorum", "membership")
     counts = [match[1] or match[2] for event in reports if (match := _MEMBERS.search(event.text))]
     if not counts or counts[-1] == "1":
         return Phrase("most likely it was cut off from the network")
     return Phrase("the network between the parts of the cluster failed, or several nodes went down together")
 
 
-def _cut_off_finding(incident: Incident, node: str, lost: list[Episode], quorum: Fact) -> Finding:
-    first, period = lost[0].departure, trouble_of_episode(incident, lost[0]).period
-    changes = logged_during(incident, node, period, "nic-link")
+def _cut_off_finding(data: ClusterData, node: str, lost: list[Episode], quorum: Fact) -> Finding:
+    first, period = lost[0].departure, trouble_of_episode(data, lost[0]).period
+    changes = logged_during(data, node, period, "nic-link")
     faults = [event for event in changes if event.value_text.lower() not in ("up", "gained")]
     reports = [episode.departure.reports[0] for episode in lost[:2]]
     return Finding(
         confidence=CERTAIN if faults else LIKELY,
-        title=headline(incident, quorum, _likely_cause(incident, node, period, faults)),
+        title=headline(data, quorum, _likely_cause(data, node, period, faults)),
         cause=Phrase(
             "It lost contact with {others} at once. They may be healthy and see each other.",
             others=listed(episode.node for episode in lost),
@@ -65,7 +65,7 @@ def _cut_off_finding(incident: Incident, node: str, lost: list[Episode], quorum:
         node=name_if_known(node),
         claim=Claim(includes_quorum=True, facts=ids_of(quorum)),
         time=utc(first.time_us),
-        evidence=quotes(incident, [*faults[:1], *first.proof[:2], *reports, *quorum.sources[:1]]),
+        evidence=quotes(data, [*faults[:1], *first.proof[:2], *reports, *quorum.sources[:1]]),
         remedy=(
             Phrase("Check the network on {node}: interface, driver, cable, switch port:", node=node),
             networking.INTERFACES.on(node),

@@ -5,7 +5,7 @@ Sources: `pe_create_node()` of the scheduler; `attrd_peer_remove()` of the attri
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import corosync_node_list
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
@@ -19,9 +19,9 @@ from ha_report.translation import Phrase
 
 
 @rule("node-listed-twice")
-def node_listed_twice(incident: Incident) -> Iterator[Finding]:
+def node_listed_twice(data: ClusterData) -> Iterator[Finding]:
     """Say that a node is listed twice: it is a member, and an old entry with another id is left over."""
-    for node in leftover_nodes(incident):
+    for node in leftover_nodes(data):
         risk = Phrase("The cluster wants to fence the old entry, and that can hit the running {name}.", name=node.name)
         if node.id:
             title = Phrase(
@@ -31,7 +31,7 @@ def node_listed_twice(incident: Incident) -> Iterator[Finding]:
             )
         else:
             title = Phrase("{name} is listed twice: it is a member, and an old entry is left over", name=node.name)
-        may_be_fenced = "unclean" in node.state.lower() and not fencing_is_off(incident)
+        may_be_fenced = "unclean" in node.state.lower() and not fencing_is_off(data)
         yield Finding(
             severity="warning",
             confidence=LIKELY,
@@ -44,17 +44,17 @@ def node_listed_twice(incident: Incident) -> Iterator[Finding]:
             parts=(Part(Aspect.MEANING, risk),) if may_be_fenced else (),
             node=node.name,
             evidence=node.lines,
-            remedy=tuple(_remedy(incident, node)),
-            verify=(Phrase("{name} must be listed once:", name=node.name), watch(incident)),
+            remedy=tuple(_remedy(data, node)),
+            verify=(Phrase("{name} must be listed once:", name=node.name), watch(data)),
             references=("corosync.conf(5): nodeid",),
         )
 
 
 @rule("node-left-over", topic=Topic.RISK, depth=Depth.ADVICE)
-def node_left_over(incident: Incident) -> Iterator[Finding]:
+def node_left_over(data: ClusterData) -> Iterator[Finding]:
     """Say that the cluster lists a node that corosync.conf does not have, so that it stays offline forever."""
-    ids = {name: number for snapshot in incident.snapshots for name, number in snapshot.node_ids.items()}
-    for name in incident.strangers:
+    ids = {name: number for snapshot in data.snapshots for name, number in snapshot.node_ids.items()}
+    for name in data.strangers:
         look_up_id: tuple[str, ...] = ()
         if name not in ids:
             look_up_id = (Phrase("Look up the id of {name}:", name=name), cluster_daemons.CLUSTER_NODES)
@@ -69,24 +69,24 @@ def node_left_over(incident: Incident) -> Iterator[Finding]:
             ),
             node=name,
             evidence=(
-                *status_lines_with_marks(incident, name, name)[:1],
-                *quotes(incident, (member.source for member in corosync_node_list(incident)[:3])),
+                *status_lines_with_marks(data, name, name)[:1],
+                *quotes(data, (member.source for member in corosync_node_list(data)[:3])),
             ),
             remedy=(
                 *look_up_id,
                 Phrase("If {name} is not meant to join again, remove its entry:", name=name),
-                *remove_node_entry(incident, ids.get(name)),
+                *remove_node_entry(data, ids.get(name)),
             ),
-            verify=(watch(incident),),
+            verify=(watch(data),),
         )
 
 
-def _remedy(incident: Incident, node: LeftoverNode) -> Iterator[str]:
+def _remedy(data: ClusterData, node: LeftoverNode) -> Iterator[str]:
     yield Phrase("List both entries with their ids. The old one is lost, and its id is not in corosync.conf:")
     yield cluster_daemons.CLUSTER_NODES
     yield Phrase(
         "Remove the old entry by its id. Given the name, crm_node --remove would also remove the attributes of the"
         " running node:"
     )
-    yield from remove_node_entry(incident, node.id)
+    yield from remove_node_entry(data, node.id)
     yield Phrase("If it comes back, a daemon still has it cached, until the cluster is restarted on that node.")

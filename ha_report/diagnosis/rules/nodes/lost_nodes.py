@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.cluster.changes.earlier_settings import was_fencing_off
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     logged_during,
     quotes,
@@ -53,78 +53,76 @@ _BY_STONITH_ADMIN = Phrase(
 
 
 @rule("node-lost", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True)
-def node_lost(incident: Incident) -> Iterator[Finding]:
+def node_lost(data: ClusterData) -> Iterator[Finding]:
     """Say that a node was lost without a shutdown: it crashed, froze, lost power or its network.
 
     Its own log ends abruptly, and corosync on the other nodes reports that no leave message came.  If a daemon on the node
     had just died, the loss is part of that finding (daemon-died).
     """
-    isolated = list(isolated_node_findings(incident))
+    isolated = list(isolated_node_findings(data))
     yield from (finding for finding, _ in isolated)
     explained = {episode.fact for _, lost in isolated for episode in lost}
-    for departure, episode in episodes(incident).items():
+    for departure, episode in episodes(data).items():
         if departure.kind in ("shutdown", "cut off") or episode.fact in explained:
             continue
         explained.add(episode.fact)
-        if is_reported_only_by_cut_off_nodes(incident, departure) or episode.death:
+        if is_reported_only_by_cut_off_nodes(data, departure) or episode.death:
             continue
         was_member = departure.kind == "fenced" or episode.onset is Onset.FENCED
-        if (was_member or episode.fenced) and is_fenced_for_failure(incident, episode):
+        if (was_member or episode.fenced) and is_fenced_for_failure(data, episode):
             continue
         if was_member:
-            yield _fenced_finding(incident, episode)
+            yield _fenced_finding(data, episode)
         else:
-            yield _lost_finding(incident, episode)
-    if separated_nodes(incident) is None:
-        yield from offline_node_findings(incident)
+            yield _lost_finding(data, episode)
+    if separated_nodes(data) is None:
+        yield from offline_node_findings(data)
 
 
-def _lost_finding(incident: Incident, episode: Episode) -> Finding:
+def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
     """Return the finding for a lost node, with the cause shown by the logs of its absence, or a change just before it."""
     node, noticed_us = episode.node, episode.departure.time_us
-    first_steps, last_steps = tuple(_steps_to_reach_node(incident, episode)), tuple(rejoin(incident, node, noticed_us))
-    draft = _draft(incident, episode)._replace(
-        remedy=(*first_steps, *_steps_to_find_cause(incident, episode), *last_steps)
-    )
-    frame = FindingFrame(partial(loss_headline, incident, episode.fact), first_steps, last_steps)
+    first_steps, last_steps = tuple(_steps_to_reach_node(data, episode)), tuple(rejoin(data, node, noticed_us))
+    draft = _draft(data, episode)._replace(remedy=(*first_steps, *_steps_to_find_cause(data, episode), *last_steps))
+    frame = FindingFrame(partial(loss_headline, data, episode.fact), first_steps, last_steps)
     is_machine_fault = episode.onset in (Onset.PANIC, Onset.WATCHDOG) or episode.stall
-    suspect = None if is_machine_fault else suspect_of_loss(incident, [node], noticed_us)
+    suspect = None if is_machine_fault else suspect_of_loss(data, [node], noticed_us)
     if suspect:
         frame = frame._replace(occasion=suspect.clause)
         if draft.claim.is_cause_unknown:  # what was done says more than the list of usual causes
-            draft = draft._replace(title=loss_headline(incident, episode.fact, None))
-    finding = investigate_draft(incident, draft, trouble_of_episode(incident, episode), frame)
+            draft = draft._replace(title=loss_headline(data, episode.fact, None))
+    finding = investigate_draft(data, draft, trouble_of_episode(data, episode), frame)
     if suspect:
         finding = finding._replace(parts=(*finding.parts, *suspect.parts), remedy=(*suspect.steps, *finding.remedy))
     return finding if _is_unclean(episode) else finding._replace(confidence=LIKELY)
 
 
-def _draft(incident: Incident, episode: Episode) -> Finding:
+def _draft(data: ClusterData, episode: Episode) -> Finding:
     departure, absence = episode.departure, episode.absence
-    quorum = None if episode.fenced else quorum_lost_in(incident, episode)
-    remote = _failed_connections(incident, episode.node)
+    quorum = None if episode.fenced else quorum_lost_in(data, episode)
+    remote = _failed_connections(data, episode.node)
     last_sign = absence.last_sign if absence and episode.onset is Onset.ABRUPT and not episode.boot_end else None
     results = [fencing.results[0] for fencing in absence.fencings[:1]] if absence else []
     return Finding(
         severity=_severity(episode),
         confidence=CAUSE_UNKNOWN if _is_unclean(episode) else LIKELY,
-        title=_title(incident, episode, quorum),
+        title=_title(data, episode, quorum),
         resource=episode.node if remote else None,
         node=name_if_known(episode.node),
         time=utc(departure.time_us),
         evidence=merge_evidence(
-            (line for failure in remote for line in result_lines(incident, failure)),
-            quotes(incident, [*departure.proof[:2], departure.reports[0], last_sign, *results]),
+            (line for failure in remote for line in result_lines(data, failure)),
+            quotes(data, [*departure.proof[:2], departure.reports[0], last_sign, *results]),
         ),
         references=(
             'corosync: "Failed to receive the leave message" means that the node disappeared without shutting down',
         ),
-        parts=(*_circumstance_parts(incident, episode), *no_rejoin_parts(incident, episode.boot_end)),
-        verify=(watch(incident),),
+        parts=(*_circumstance_parts(data, episode), *no_rejoin_parts(data, episode.boot_end)),
+        verify=(watch(data),),
         claim=Claim(
             depth=Depth.CAUSE if departure.kind == "left" else Depth.FAILURE,
-            resources=_resources_being_moved(incident, episode),
-            over_us=_superseded_us(incident, episode),
+            resources=_resources_being_moved(data, episode),
+            over_us=_superseded_us(data, episode),
             includes_quorum=quorum is not None,
             facts=ids_of(episode.fact, quorum),
             stated=ids_of(episode.stall, episode.reporter_stall),
@@ -132,10 +130,10 @@ def _draft(incident: Incident, episode: Episode) -> Finding:
     )
 
 
-def _superseded_us(incident: Incident, episode: Episode) -> int | None:
+def _superseded_us(data: ClusterData, episode: Episode) -> int | None:
     """Return when the node rejoined, if it is down again at the end: this loss does not explain the later one."""
     end = episode.fact.end
-    if end and is_node_up(incident, episode.node) is False:
+    if end and is_node_up(data, episode.node) is False:
         return end.latest_us
     return None
 
@@ -154,84 +152,84 @@ def _is_unclean(episode: Episode) -> bool:
     return is_reported or episode.onset in (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
 
 
-def _orderly_leave(incident: Incident, episode: Episode) -> Event | None:
+def _orderly_leave(data: ClusterData, episode: Episode) -> Event | None:
     if episode.onset is not Onset.LOST:
         return None
-    return leave_message(incident, episode.departure)
+    return leave_message(data, episode.departure)
 
 
-def _title(incident: Incident, episode: Episode, quorum: Fact | None) -> Phrase:
+def _title(data: ClusterData, episode: Episode, quorum: Fact | None) -> Phrase:
     """Return the title of a loss whose cause is not known.  A node without quorum may itself be the one that is cut off."""
     departure = episode.departure
     if quorum and departure.kind == "lost":
-        effect = describe_start(incident, [quorum], None).text
-        return Phrase("{title}; {effect}", title=headline(incident, episode.fact), effect=effect)
-    if _orderly_leave(incident, episode):
-        return loss_headline(incident, episode.fact, Phrase("its corosync was stopped before Pacemaker had shut down"))
+        effect = describe_start(data, [quorum], None).text
+        return Phrase("{title}; {effect}", title=headline(data, episode.fact), effect=effect)
+    if _orderly_leave(data, episode):
+        return loss_headline(data, episode.fact, Phrase("its corosync was stopped before Pacemaker had shut down"))
     has_signs = departure.proof or departure.back_us or episode.onset is Onset.ABRUPT
     if has_signs and episode.onset not in (Onset.LEFT, Onset.REQUEST):
-        return loss_headline(incident, episode.fact, Phrase("it crashed, froze, or lost power or its network"))
-    return headline(incident, episode.fact)
+        return loss_headline(data, episode.fact, Phrase("it crashed, froze, or lost power or its network"))
+    return headline(data, episode.fact)
 
 
-def _circumstance_parts(incident: Incident, episode: Episode) -> Iterator[Part]:
+def _circumstance_parts(data: ClusterData, episode: Episode) -> Iterator[Part]:
     """Yield what shows how the node left, and what the files leave open."""
     departure, end, fenced = episode.departure, episode.boot_end, episode.fenced
     if end and end.how is ShutdownKind.ABRUPT and episode.onset is Onset.ABRUPT:
-        yield abrupt_log_end_part(incident, end)
+        yield abrupt_log_end_part(data, end)
         if fenced and not fenced.by_hand:
             yield Part(Aspect.RULED_OUT, Phrase("The fencing is not the cause: the node had gone silent before it."))
     elif any(event.kind == "node-left-unclean" for event in departure.proof) and not end:
         yield Part(Aspect.CAUSE, Phrase("It did not send the leave message that a node sends when it shuts down."))
-    elif leave := _orderly_leave(incident, episode):
+    elif leave := _orderly_leave(data, episode):
         sentence = Phrase(
             "corosync reports neither a lost token nor a missing leave message, as it would after a crash."
         )
-        yield Part(Aspect.CAUSE, sentence, quotes(incident, [leave]))
+        yield Part(Aspect.CAUSE, sentence, quotes(data, [leave]))
     elif episode.onset is Onset.LOST and not (departure.proof or departure.back_us or end):
         yield Part(
             Aspect.OPEN, Phrase("These files do not show whether it was shut down, crashed or lost its network.")
         )
-    if departure.kind == "lost" and fencing_is_off(incident) and was_fencing_off(incident, departure.time_us):
+    if departure.kind == "lost" and fencing_is_off(data) and was_fencing_off(data, departure.time_us):
         yield Part(Aspect.MEANING, Phrase("Fencing is off, so nothing makes sure that a lost node is down."))
     if departure.kind == "lost" and episode.fact.lasts and not (fenced or end):
         sentence = Phrase("If {node} is only cut off, it may still be running its resources.", node=episode.node)
         yield Part(Aspect.MEANING, sentence)
 
 
-def _resources_being_moved(incident: Incident, episode: Episode) -> tuple[str, ...]:
+def _resources_being_moved(data: ClusterData, episode: Episode) -> tuple[str, ...]:
     """Return the resources that the scheduler is still moving off a lost node: the logs may begin after their start."""
-    pending = {start.base_resource for start, _ in starts_under_way(incident)}
+    pending = {start.base_resource for start, _ in starts_under_way(data)}
     if not pending:
         return ()
     observers = episode.fact.others
-    plans = (plan for node in observers for plan in logged_during(incident, node, episode.fact.span, "action-planned"))
+    plans = (plan for node in observers for plan in logged_during(data, node, episode.fact.span, "action-planned"))
     moved = (plan.base_resource for plan in plans if f"{episode.node} ->" in plan.value_text)
     return tuple(dict.fromkeys(name for name in moved if name in pending))
 
 
-def _steps_to_reach_node(incident: Incident, episode: Episode) -> Iterator[str]:
-    if episode.fact.lasts and not (episode.boot_end or is_node_up(incident, episode.node)):
+def _steps_to_reach_node(data: ClusterData, episode: Episode) -> Iterator[str]:
+    if episode.fact.lasts and not (episode.boot_end or is_node_up(data, episode.node)):
         observer = episode.departure.reports[0].writer
-        yield from lost_node_steps(incident, episode.node, observer, fenced=episode.fenced is not None)
+        yield from lost_node_steps(data, episode.node, observer, fenced=episode.fenced is not None)
 
 
-def _steps_to_find_cause(incident: Incident, episode: Episode) -> Iterator[str]:
+def _steps_to_find_cause(data: ClusterData, episode: Episode) -> Iterator[str]:
     if episode.boot_end and episode.onset is Onset.ABRUPT:
-        yield from unexplained_reset_steps(incident, episode.boot_end)
-    elif _orderly_leave(incident, episode):
+        yield from unexplained_reset_steps(data, episode.boot_end)
+    elif _orderly_leave(data, episode):
         yield Phrase("Find out who or what stopped corosync on {node}:", node=episode.node)
-        yield journal(incident, episode.departure.time_us).on(episode.node)
+        yield journal(data, episode.departure.time_us).on(episode.node)
     else:
-        yield from previous_boot_steps(incident, episode.node, episode.departure.time_us)
+        yield from previous_boot_steps(data, episode.node, episode.departure.time_us)
 
 
-@per_incident
-def _failed_connections(incident: Incident, node: str) -> list[Failure]:
-    return [failure for failure in failures(incident) if failure.resource == node and failure.is_remote_connection]
+@per_cluster
+def _failed_connections(data: ClusterData, node: str) -> list[Failure]:
+    return [failure for failure in failures(data) if failure.resource == node and failure.is_remote_connection]
 
 
-def _fenced_finding(incident: Incident, episode: Episode) -> Finding:
+def _fenced_finding(data: ClusterData, episode: Episode) -> Finding:
     """Return the finding that a member was fenced, or was to be, with the cluster's reason."""
     departure, request = episode.departure, episode.absence and episode.absence.request
     decisions = (request.decision if request else None, *departure.proof)
@@ -243,24 +241,24 @@ def _fenced_finding(incident: Incident, episode: Episode) -> Finding:
     line = decision
     if line is None and episode.fenced:
         line = episode.fenced.results[0]
-    if line and (stated := reason_for_fencing(incident, line)):
+    if line and (stated := reason_for_fencing(data, line)):
         (reason, step), decision = stated
     by_hand = reason is REQUESTED.clause
     is_from_stonith_admin = not reason and any("stonith_admin" in event.text for event in departure.proof)
-    fact = request_facts(incident)[request] if request else episode.fact
+    fact = request_facts(data)[request] if request else episode.fact
     if episode.fenced:
-        fact = fact_of_fencing(incident, episode.fenced)
+        fact = fact_of_fencing(data, episode.fenced)
     if by_hand or is_from_stonith_admin:
         step = Phrase("If this was intended, there is nothing to do.")
     return Finding(
         severity="notice" if by_hand else "error",
         confidence=CERTAIN if reason else LIKELY,
-        title=headline(incident, fact, reason),
+        title=headline(data, fact, reason),
         cause=_BY_STONITH_ADMIN if is_from_stonith_admin else "",
         node=episode.node,
         time=utc(departure.time_us),
-        evidence=quotes(incident, [*departure.proof[:2], departure.reports[0], *fact.sources, decision]),
-        remedy=(step, *rejoin(incident, episode.node, departure.time_us)),
+        evidence=quotes(data, [*departure.proof[:2], departure.reports[0], *fact.sources, decision]),
+        remedy=(step, *rejoin(data, episode.node, departure.time_us)),
         claim=Claim(
             depth=Depth.CAUSE if reason or is_from_stonith_admin else Depth.FAILURE, facts=ids_of(fact, episode.fact)
         ),

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import logged_during, quotes
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.daemon_deaths import corosync_stops_under_pacemaker
@@ -23,12 +23,12 @@ from ha_report.troubles.from_lost_nodes import trouble_of_episode
 
 
 @rule("node-shutdown", until_node_returns=True, repeats=True)
-def node_shutdown(incident: Incident) -> Iterator[Finding]:
+def node_shutdown(data: ClusterData) -> Iterator[Finding]:
     """Say that the cluster was shut down cleanly on a node, or that corosync was stopped while Pacemaker ran."""
-    unclean = corosync_stops_under_pacemaker(incident)
-    yield from (_corosync_stopped_first_finding(incident, stop, losses) for stop, losses in unclean.items())
-    for departure, episode in episodes(incident).items():
-        if episode.onset is Onset.UNKNOWN and episode.node in remote_nodes(incident):
+    unclean = corosync_stops_under_pacemaker(data)
+    yield from (_corosync_stopped_first_finding(data, stop, losses) for stop, losses in unclean.items())
+    for departure, episode in episodes(data).items():
+        if episode.onset is Onset.UNKNOWN and episode.node in remote_nodes(data):
             continue  # only its connection was stopped
         # Pacemaker also logs a shutdown when it exits after being notified of its own fencing.
         if (
@@ -36,28 +36,28 @@ def node_shutdown(incident: Incident) -> Iterator[Finding]:
             and episode.onset is not Onset.LEFT
             and unclean.keys().isdisjoint(departure.proof)
         ):
-            yield _shutdown_finding(incident, episode)
+            yield _shutdown_finding(data, episode)
 
 
-def _corosync_stopped_first_finding(incident: Incident, stop: Event, losses: list[Event]) -> Finding:
-    fact = death_facts(incident)[stop]
+def _corosync_stopped_first_finding(data: ClusterData, stop: Event, losses: list[Event]) -> Finding:
+    fact = death_facts(data)[stop]
     return Finding(
         confidence=CERTAIN,
-        title=headline(incident, fact),
+        title=headline(data, fact),
         claim=Claim(facts=ids_of(fact)),
         cause=Phrase("Pacemaker cannot run without corosync, and exits without stopping its resources."),
         node=stop.writer,
         time=utc(stop.time_us),
-        evidence=quotes(incident, [stop, *losses[:4]]),
+        evidence=quotes(data, [stop, *losses[:4]]),
         remedy=(
             Phrase("Always stop Pacemaker before corosync. Find out who or what stopped corosync:"),
-            journal(incident, stop.time_us).on(stop.writer),
+            journal(data, stop.time_us).on(stop.writer),
         ),
     )
 
 
-def _shutdown_finding(incident: Incident, episode: Episode) -> Finding:
-    departure, trouble = episode.departure, trouble_of_episode(incident, episode)
+def _shutdown_finding(data: ClusterData, episode: Episode) -> Finding:
+    departure, trouble = episode.departure, trouble_of_episode(data, episode)
     sources = trouble.request.sources if trouble.request else ()
     fact = episode.fact
     if episode.onset is Onset.UNKNOWN:  # a status had it offline before the lines that prove the shutdown
@@ -65,21 +65,21 @@ def _shutdown_finding(incident: Incident, episode: Episode) -> Finding:
     draft = Finding(
         severity="notice",
         confidence=CERTAIN if trouble.request else LIKELY,
-        title=headline(incident, fact),
+        title=headline(data, fact),
         node=episode.node,
         time=utc(departure.proof[0].time_us),
-        evidence=quotes(incident, [*sources, *departure.proof[:4], departure.reports[0]]),
-        remedy=_steps_to_rejoin(incident, episode),
-        verify=(watch(incident),),
+        evidence=quotes(data, [*sources, *departure.proof[:4], departure.reports[0]]),
+        remedy=_steps_to_rejoin(data, episode),
+        verify=(watch(data),),
         claim=Claim(facts=ids_of(episode.fact)),
     )
-    return with_requester_named(incident, draft, trouble, fact)
+    return with_requester_named(data, draft, trouble, fact)
 
 
-def _steps_to_rejoin(incident: Incident, episode: Episode) -> tuple[str, ...]:
+def _steps_to_rejoin(data: ClusterData, episode: Episode) -> tuple[str, ...]:
     node = episode.node
-    starts = logged_during(incident, node, episode.fact.span, "stack-started")
+    starts = logged_during(data, node, episode.fact.span, "stack-started")
     if not episode.fact.lasts or any(start.program != "corosync" for start in starts):
         return ()
     step = Phrase("To bring {node} back, start the cluster there:", node=node)
-    return tuple(rejoin(incident, node)) or (step, start_cluster(incident).on(node))
+    return tuple(rejoin(data, node)) or (step, start_cluster(data).on(node))

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import Evidence, NodeState, Snapshot
 from ha_report.cluster.nodes.daemon_deaths import COROSYNC, daemon_deaths
@@ -35,43 +35,39 @@ from ha_report.wording.phrases import listed
 _LOST_STATES = ("lost", "dead")
 
 
-def offline_node_findings(incident: Incident) -> Iterator[Finding]:
+def offline_node_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the offline nodes that no departure, fencing or problem of a daemon explains."""
-    explained: set[str | None] = {departure.node for departure in departures(incident)}
-    explained |= {fencing.node for fencing in fencings(incident)}
-    explained |= {
-        death.writer for death in daemon_deaths(incident) if death.value == COROSYNC and not incident.snapshots
-    }
-    explained |= {problem.node for problem in daemon_problems(incident) if problem.restarted is None}
-    explained |= {node.name for node in incident.nodes if other_names(incident, node.name)}
-    explained |= {node.name for node in incident.nodes if outside_cluster(incident, node.name)}
-    if _has_no_member(incident):
-        if not daemon_problems(incident):
-            yield _no_cluster_finding(incident)
+    explained: set[str | None] = {departure.node for departure in departures(data)}
+    explained |= {fencing.node for fencing in fencings(data)}
+    explained |= {death.writer for death in daemon_deaths(data) if death.value == COROSYNC and not data.snapshots}
+    explained |= {problem.node for problem in daemon_problems(data) if problem.restarted is None}
+    explained |= {node.name for node in data.nodes if other_names(data, node.name)}
+    explained |= {node.name for node in data.nodes if outside_cluster(data, node.name)}
+    if _has_no_member(data):
+        if not daemon_problems(data):
+            yield _no_cluster_finding(data)
         return
-    if pcs_no_device_warning(incident):
-        explained |= {node.name for node in unclean_nodes(incident)}
-    for node in incident.nodes:
+    if pcs_no_device_warning(data):
+        explained |= {node.name for node in unclean_nodes(data)}
+    for node in data.nodes:
         state = "" if node.name in explained else node.lowercase_state
         if state == "pending":
-            yield _pending_finding(incident, node)
+            yield _pending_finding(data, node)
         elif (
-            ("offline" in state or "unclean" in state)
-            and "guest" not in node.roles
-            and not is_node_up(incident, node.name)
+            ("offline" in state or "unclean" in state) and "guest" not in node.roles and not is_node_up(data, node.name)
         ):
-            yield _offline_finding(incident, node)
+            yield _offline_finding(data, node)
 
 
-def _has_no_member(incident: Incident) -> bool:
+def _has_no_member(data: ClusterData) -> bool:
     """Say whether the last status output shows all nodes UNCLEAN: the daemons run, but no cluster has formed."""
-    snapshots = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
-    if not snapshots or (len(snapshots[-1].nodes) == 1 and not status_line_of(incident, "Current DC: NONE")):
+    snapshots = [snapshot for snapshot in data.snapshots if snapshot.nodes and snapshot.format != "cib"]
+    if not snapshots or (len(snapshots[-1].nodes) == 1 and not status_line_of(data, "Current DC: NONE")):
         return False  # a single node is usually an excerpt from the list
     return all(node.is_unclean for node in snapshots[-1].nodes)
 
 
-def _pending_finding(incident: Incident, node: NodeState) -> Finding:
+def _pending_finding(data: ClusterData, node: NodeState) -> Finding:
     """Return the finding that a node is a member of corosync only (`determine_online_status()` of the scheduler)."""
     reasons = Phrase(
         "This is normal for a few seconds after startup. If it persists, Pacemaker is not running there, it knows the"
@@ -85,7 +81,7 @@ def _pending_finding(incident: Incident, node: NodeState) -> Finding:
         ),
         parts=(Part(Aspect.OPEN, reasons),),
         node=node.name,
-        evidence=status_line_of(incident, node.name, "pending"),
+        evidence=status_line_of(data, node.name, "pending"),
         remedy=(
             Phrase("On {name}, check whether Pacemaker is running, and what it logs:", name=node.name),
             cluster_daemons.CLUSTER_SERVICES,
@@ -94,8 +90,8 @@ def _pending_finding(incident: Incident, node: NodeState) -> Finding:
     )
 
 
-def _no_cluster_finding(incident: Incident) -> Finding:
-    nodes = [node.name for node in incident.nodes]
+def _no_cluster_finding(data: ClusterData) -> Finding:
+    nodes = [node.name for node in data.nodes]
     return Finding(
         confidence=LIKELY,
         title=Phrase(
@@ -104,23 +100,21 @@ def _no_cluster_finding(incident: Incident) -> Finding:
         cause=Phrase(
             "Pacemaker is running on the node that reported this status, but the node has not joined a cluster."
         ),
-        evidence=_offline_status_lines(incident, nodes[0]),
-        claim=Claim(nodes=tuple(nodes), stated=ids_of(*(lasting_absence(incident, node) for node in nodes))),
+        evidence=_offline_status_lines(data, nodes[0]),
+        claim=Claim(nodes=tuple(nodes), stated=ids_of(*(lasting_absence(data, node) for node in nodes))),
         remedy=(Phrase("Check whether corosync is running on each node and has quorum:"), QUORUM, LINKS),
     )
 
 
-def _offline_finding(incident: Incident, node: NodeState) -> Finding:
+def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     name = node.name
-    stopped = [event for event in events_of(incident, "stack-stopped") if event.writer == name][-1:]
+    stopped = [event for event in events_of(data, "stack-stopped") if event.writer == name][-1:]
     stopped = [event for event in stopped if not event.reason]  # an exit with an error is a daemon's symptom
-    lost = [event for event in events_of(incident, "node-state") if event.node == name and event.value in _LOST_STATES][
-        :1
-    ]
-    unclean_leaves = events_of(incident, "node-left-unclean")[:1] if lost else []
-    snapshots = [snapshot for snapshot in incident.snapshots if any(state.name == name for state in snapshot.nodes)]
-    if snapshots and not (stopped or lost) and node in unclean_nodes(incident):
-        return _unclean_finding(incident, node, snapshots[-1])
+    lost = [event for event in events_of(data, "node-state") if event.node == name and event.value in _LOST_STATES][:1]
+    unclean_leaves = events_of(data, "node-left-unclean")[:1] if lost else []
+    snapshots = [snapshot for snapshot in data.snapshots if any(state.name == name for state in snapshot.nodes)]
+    if snapshots and not (stopped or lost) and node in unclean_nodes(data):
+        return _unclean_finding(data, node, snapshots[-1])
     unknown = Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=name)
     if stopped:
         time_us = stopped[0].time_us
@@ -138,19 +132,19 @@ def _offline_finding(incident: Incident, node: NodeState) -> Finding:
     finding = Finding(
         severity="warning",
         confidence=LIKELY if lost else POSSIBLE,
-        title=headline(incident, loss) if lost else offline_clause(incident, [name]),
+        title=headline(data, loss) if lost else offline_clause(data, [name]),
         parts=() if stopped or unclean_leaves else (Part(Aspect.OPEN, unknown),),
         claim=Claim(
             depth=depth,
-            facts=ids_of(lasting_absence(incident, name)) if stopped or lost else (),
-            stated=ids_of(lasting_absence(incident, name)),
+            facts=ids_of(lasting_absence(data, name)) if stopped or lost else (),
+            stated=ids_of(lasting_absence(data, name)),
         ),
         node=name,
         time=utc(time_us),
-        evidence=quotes(incident, [*stopped, *unclean_leaves, *lost]) or _offline_status_lines(incident, name),
+        evidence=quotes(data, [*stopped, *unclean_leaves, *lost]) or _offline_status_lines(data, name),
         remedy=(
             Phrase("Check the state of {name} itself, and collect its logs.", name=name),
-            fencing_history(incident),
+            fencing_history(data),
         ),
     )
     if stopped:
@@ -161,14 +155,14 @@ def _offline_finding(incident: Incident, node: NodeState) -> Finding:
         )
     if not unclean_leaves:
         return finding
-    title = headline(incident, loss, Phrase("it crashed, froze, or lost power or its network"))
+    title = headline(data, loss, Phrase("it crashed, froze, or lost power or its network"))
     cause = Phrase("It did not send the leave message that a node sends when it shuts down.")
     return finding._replace(severity="error", confidence=CAUSE_UNKNOWN, title=title, cause=cause)
 
 
-def _unclean_finding(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding:
+def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> Finding:
     """Return the finding that a status shows a node that must be fenced, and was not."""
-    devices = failed_devices(incident)
+    devices = failed_devices(data)
     if devices:
         fault = Phrase.counted(
             "the fence device {devices} failed",
@@ -188,24 +182,24 @@ def _unclean_finding(incident: Incident, node: NodeState, snapshot: Snapshot) ->
         cause = Phrase("The cluster lost contact with it.")
     remedy = [
         Phrase("Check whether fencing was attempted, and why it failed:"),
-        fencing_history(incident),
-        fence_devices_now(incident),
+        fencing_history(data),
+        fence_devices_now(data),
         Phrase("Check the state of {name} itself, and collect its logs.", name=node.name),
     ]
     if not is_member:
-        remedy += confirm_off(incident, node.name)
+        remedy += confirm_off(data, node.name)
     return Finding(
         confidence=CERTAIN if devices and not is_member else CAUSE_UNKNOWN,
         title=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
         cause=cause,
-        parts=(awaiting_fencing_part(incident, node.name),),
-        claim=Claim(facts=ids_of(lasting_absence(incident, node.name))),
+        parts=(awaiting_fencing_part(data, node.name),),
+        claim=Claim(facts=ids_of(lasting_absence(data, node.name))),
         node=node.name,
         time=utc(snapshot.time_us),
-        evidence=_offline_status_lines(incident, node.name),
+        evidence=_offline_status_lines(data, node.name),
         remedy=tuple(remedy),
     )
 
 
-def _offline_status_lines(incident: Incident, name: str) -> tuple[Evidence, ...]:
-    return status_lines_with_marks(incident, name, "ffline", "OFFLINE", "UNCLEAN", 'online="false"')[:1]
+def _offline_status_lines(data: ClusterData, name: str) -> tuple[Evidence, ...]:
+    return status_lines_with_marks(data, name, "ffline", "OFFLINE", "UNCLEAN", 'online="false"')[:1]

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.boots import Boot
 from ha_report.cluster.nodes.daemon_deaths import causing_death
@@ -44,73 +44,73 @@ _UNIT_DISABLED = lazy_compile(r"(?:Created symlink|Removed) .*/(?:pacemaker|coro
 
 
 @rule("node-rebooted", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True)
-def node_rebooted(incident: Incident) -> Iterator[Finding]:
+def node_rebooted(data: ClusterData) -> Iterator[Finding]:
     """Say how a machine went down before a boot, where the finding on its loss or shutdown does not.
 
     That is so if no other node saw it go, as when it was the only member, or if it had left the cluster before.
     """
-    for end in boot_ends(incident).values():
-        previous_state, departure = state_before(incident, end.boot.node, end.boot.time_us), end.departure
+    for end in boot_ends(data).values():
+        previous_state, departure = state_before(data, end.boot.node, end.boot.time_us), end.departure
         was_member = previous_state is not None and (
             previous_state not in AWAY_STATES or previous_state == Membership.CUT_OFF
         )
         has_cause = end.how in (ShutdownKind.PANIC, ShutdownKind.WATCHDOG)
         if departure is None and end.request:
             if previous_state:
-                yield _requested_reboot_finding(incident, end)
-        elif departure is None and (has_cause or (was_member and not _was_fenced(incident, end))):
-            yield _unplanned_reboot_finding(incident, end, "error")
-        elif departure and has_cause and (departure.kind != "lost" or causing_death(incident, departure)):
-            yield _unplanned_reboot_finding(incident, end, "error" if end.panic else "warning")
+                yield _requested_reboot_finding(data, end)
+        elif departure is None and (has_cause or (was_member and not _was_fenced(data, end))):
+            yield _unplanned_reboot_finding(data, end, "error")
+        elif departure and has_cause and (departure.kind != "lost" or causing_death(data, departure)):
+            yield _unplanned_reboot_finding(data, end, "error" if end.panic else "warning")
 
 
-def _was_fenced(incident: Incident, end: BootEnd) -> bool:
+def _was_fenced(data: ClusterData, end: BootEnd) -> bool:
     """Say whether a machine was fenced between its last line and its boot."""
-    results = facts_during(incident, (end.time_us, end.boot.time_us), FactKind.FENCED, FactKind.DEVICE_TRIED)
+    results = facts_during(data, (end.time_us, end.boot.time_us), FactKind.FENCED, FactKind.DEVICE_TRIED)
     return end.how is ShutdownKind.FENCING or any(
         fact.node == end.boot.node and fact.how != "failed" for fact in results
     )
 
 
-def _absence_or_boot_fact(incident: Incident, end: BootEnd) -> Fact:
+def _absence_or_boot_fact(data: ClusterData, end: BootEnd) -> Fact:
     """Return the absence that began when the machine went down.
 
     If the node had already left the cluster, return its boot instead.
     """
-    absence = absence_at(incident, end.boot.node, end.boot.time_us)
+    absence = absence_at(data, end.boot.node, end.boot.time_us)
     is_first = absence is not None and absence.boots[:1] == (end,)
     if absence and is_first and absence.onset.value == end.how.value and end.how is not ShutdownKind.UNKNOWN:
-        return absent_facts(incident)[absence]
-    return fact_of_boot(incident, end.boot)
+        return absent_facts(data)[absence]
+    return fact_of_boot(data, end.boot)
 
 
-def _title(incident: Incident, fact: Fact, why: str) -> Phrase:
+def _title(data: ClusterData, fact: Fact, why: str) -> Phrase:
     if fact.kind is FactKind.ABSENT:
-        return loss_headline(incident, fact, why)
-    return Phrase("{title} after {why}", title=headline(incident, fact), why=why)
+        return loss_headline(data, fact, why)
+    return Phrase("{title} after {why}", title=headline(data, fact), why=why)
 
 
-def _requested_reboot_finding(incident: Incident, end: BootEnd) -> Finding:
-    fact = _absence_or_boot_fact(incident, end)
+def _requested_reboot_finding(data: ClusterData, end: BootEnd) -> Finding:
+    fact = _absence_or_boot_fact(data, end)
     draft = Finding(
         severity="notice",
         confidence=CERTAIN,
-        title=headline(incident, fact),
+        title=headline(data, fact),
         node=end.boot.node,
         time=utc(end.time_us),
-        evidence=quotes(incident, end.sources),
+        evidence=quotes(data, end.sources),
         claim=Claim(facts=ids_of(fact)),
     )
-    return with_requester_named(incident, draft, trouble_of_boot(end), fact)
+    return with_requester_named(data, draft, trouble_of_boot(end), fact)
 
 
-def _unplanned_reboot_finding(incident: Incident, end: BootEnd, severity: str) -> Finding:
+def _unplanned_reboot_finding(data: ClusterData, end: BootEnd, severity: str) -> Finding:
     node, fact, has_last_lines = (
         end.boot.node,
-        _absence_or_boot_fact(incident, end),
+        _absence_or_boot_fact(data, end),
         end.how is not ShutdownKind.UNKNOWN,
     )
-    frame = FindingFrame(partial(_title, incident, fact), after=tuple(rejoin(incident, node, end.boot.time_us)))
+    frame = FindingFrame(partial(_title, data, fact), after=tuple(rejoin(data, node, end.boot.time_us)))
     if has_last_lines:
         why = Phrase("it crashed, was reset or lost power")
     else:
@@ -119,41 +119,37 @@ def _unplanned_reboot_finding(incident: Incident, end: BootEnd, severity: str) -
         severity=severity if has_last_lines else "warning",
         confidence=CAUSE_UNKNOWN,
         title=frame.title_for(why),
-        parts=(abrupt_log_end_part(incident, end), *no_rejoin_parts(incident, end)),
+        parts=(abrupt_log_end_part(data, end), *no_rejoin_parts(data, end)),
         node=node,
         time=utc(end.time_us),
-        evidence=quotes(incident, [*end.sources, end.boot.source]),
-        remedy=(*unexplained_reset_steps(incident, end), *frame.after),
-        verify=(watch(incident),),
-        claim=Claim(
-            depth=Depth.FAILURE, over_us=rejoined_after_boot(incident, node, end.boot.time_us), facts=ids_of(fact)
-        ),
+        evidence=quotes(data, [*end.sources, end.boot.source]),
+        remedy=(*unexplained_reset_steps(data, end), *frame.after),
+        verify=(watch(data),),
+        claim=Claim(depth=Depth.FAILURE, over_us=rejoined_after_boot(data, node, end.boot.time_us), facts=ids_of(fact)),
     )
-    return investigate_draft(incident, draft, trouble_of_boot(end), frame)
+    return investigate_draft(data, draft, trouble_of_boot(end), frame)
 
 
 @rule("node-outside", until_node_returns=True)
-def node_outside(incident: Incident) -> Iterator[Finding]:
+def node_outside(data: ClusterData) -> Iterator[Finding]:
     """Say that a machine is up, and Pacemaker has not started there since it booted, and why."""
-    for node in cluster_nodes(incident):
-        outside = outside_cluster(incident, node)
+    for node in cluster_nodes(data):
+        outside = outside_cluster(data, node)
         if outside and (
-            outside.disabled or not (outside.is_refused_by_sbd or _has_failed_to_start(incident, node, outside))
+            outside.disabled or not (outside.is_refused_by_sbd or _has_failed_to_start(data, node, outside))
         ):
-            yield _not_rejoined_finding(incident, node, outside)
+            yield _not_rejoined_finding(data, node, outside)
 
 
-def _has_failed_to_start(incident: Incident, node: str, outside: NodeOutsideCluster) -> bool:
+def _has_failed_to_start(data: ClusterData, node: str, outside: NodeOutsideCluster) -> bool:
     since_us = outside.boot.time_us if outside.boot else 0
-    problems = (
-        problem for problem in daemon_problems(incident) if problem.node == node and problem.severity == "error"
-    )
+    problems = (problem for problem in daemon_problems(data) if problem.node == node and problem.severity == "error")
     return any((problem.last_us or since_us) >= since_us for problem in problems)
 
 
-def _not_rejoined_finding(incident: Incident, node: str, outside: NodeOutsideCluster) -> Finding:
+def _not_rejoined_finding(data: ClusterData, node: str, outside: NodeOutsideCluster) -> Finding:
     boot = outside.boot
-    request = boot_ends(incident)[boot].request if boot else None
+    request = boot_ends(data)[boot].request if boot else None
     job = request.job if request and outside.disabled else None
     job_steps = (
         Phrase("Check what the job {unit} does to the cluster's units, or this will happen again:", unit=job),
@@ -162,7 +158,7 @@ def _not_rejoined_finding(incident: Incident, node: str, outside: NodeOutsideClu
     why = not_enabled_clause(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
     parts: list[Part] = []
     if boot:
-        parts += _boot_context_parts(incident, boot, request)
+        parts += _boot_context_parts(data, boot, request)
     if not outside.disabled:
         if outside.is_unit_state_known:
             unknown = Phrase("Pacemaker is enabled at boot, so it may still be waiting for other units.")
@@ -174,33 +170,31 @@ def _not_rejoined_finding(incident: Incident, node: str, outside: NodeOutsideClu
         confidence = CERTAIN
     else:
         confidence = LIKELY
-    remedy = list(rejoin(incident, node))
+    remedy = list(rejoin(data, node))
     if job:
         remedy += job_steps
     return Finding(
-        severity="error" if outside.disabled and down_resources(incident) else "warning",
+        severity="error" if outside.disabled and down_resources(data) else "warning",
         confidence=confidence,
-        title=with_reason(outside_clause(incident, node), why),
+        title=with_reason(outside_clause(data, node), why),
         parts=tuple(parts),
         node=node,
         time=utc(boot.time_us if boot else None),
-        evidence=quotes(incident, [*(unit.source for unit in outside.disabled), boot.source if boot else None]),
+        evidence=quotes(data, [*(unit.source for unit in outside.disabled), boot.source if boot else None]),
         remedy=tuple(remedy),
-        verify=(watch(incident),),
-        claim=Claim(
-            depth=Depth.CAUSE if outside.disabled else Depth.STATE, stated=ids_of(lasting_absence(incident, node))
-        ),
+        verify=(watch(data),),
+        claim=Claim(depth=Depth.CAUSE if outside.disabled else Depth.STATE, stated=ids_of(lasting_absence(data, node))),
     )
 
 
-def _boot_context_parts(incident: Incident, boot: Boot, request: ShutdownRequest | None) -> Iterator[Part]:
+def _boot_context_parts(data: ClusterData, boot: Boot, request: ShutdownRequest | None) -> Iterator[Part]:
     """Yield who asked for a boot, and the line about a unit that was masked or disabled just before."""
     if request:
-        for line in system_lines(incident, boot.node, request.time_us, _UNIT_DISABLED)[:1]:
+        for line in system_lines(data, boot.node, request.time_us, _UNIT_DISABLED)[:1]:
             yield Part(
                 Aspect.CAUSE, Phrase("Before the boot, the log says: {line}.", line=without_header(line)), (line,)
             )
     if request and request.reason:
         sentence = Phrase("The reason for the boot: {why}.", why=request.reason)
-        yield Part(Aspect.CAUSE, sentence, quotes(incident, request.sources[:1]))
-    yield from fact_parts(incident, [fact_of_boot(incident, boot)], Aspect.IMPACT)
+        yield Part(Aspect.CAUSE, sentence, quotes(data, request.sources[:1]))
+    yield from fact_parts(data, [fact_of_boot(data, boot)], Aspect.IMPACT)

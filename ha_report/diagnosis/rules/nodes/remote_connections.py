@@ -5,7 +5,7 @@ Sources: daemons/controld/controld_remote_ra.c of Pacemaker; Pacemaker Remote: t
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.remote_nodes import failed_machine_of
@@ -23,24 +23,22 @@ from ha_report.wording.phrases import listed
 
 
 @rule("remote-connection-failed")
-def remote_connection_failed(incident: Incident) -> Iterator[Finding]:
+def remote_connection_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that the cluster cannot connect to a remote or guest node, or lost the connection, and what failed with it."""
-    lost = {departure.node for departure in departures(incident)}
-    for group in related_failures(incident, lambda failure: failure.is_remote_connection, whole=True):
+    lost = {departure.node for departure in departures(data)}
+    for group in related_failures(data, lambda failure: failure.is_remote_connection, whole=True):
         if group[0].resource not in lost:
-            yield finding_from(incident, group, _conclusion(incident, group))
+            yield finding_from(data, group, _conclusion(data, group))
 
 
-def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
+def _conclusion(data: ClusterData, group: list[Failure]) -> Finding:
     first, node = group[0], group[0].resource
-    hosted_resources = [state.id for state in incident.resources if state.node == node and state.failed]
-    error_events = [
-        problem.events[0] for problem in daemon_problems(incident) if problem.symptom.id.startswith("remote-")
-    ]
+    hosted_resources = [state.id for state in data.resources if state.node == node and state.failed]
+    error_events = [problem.events[0] for problem in daemon_problems(data) if problem.symptom.id.startswith("remote-")]
     message = error_events[0].text if error_events else first.reason
     words = bare_message(message)
     words, proof = cite(
-        incident, words, [Source(event.file, event.line) for event in error_events[:1]] or first.first.sources
+        data, words, [Source(event.file, event.line) for event in error_events[:1]] or first.first.sources
     )
     also_failed = Phrase(
         "The resources that ran there also count as failed: {resources}.", resources=listed(hosted_resources)
@@ -48,7 +46,7 @@ def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
     parts = [Part(Aspect.SAID, Phrase("The message: {words}.", words=words), proof, words=words)] if words else []
     if hosted_resources:
         parts.append(Part(Aspect.MEANING, also_failed))
-    if machine := failed_machine_of(incident, node, first.node):
+    if machine := failed_machine_of(data, node, first.node):
         sentence = Phrase(
             "A guest's virtual machine counts as failed with its connection, which explains {resource}.",
             resource=machine,
@@ -75,7 +73,7 @@ def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
             cluster_daemons.REMOTE_SERVICE,
             cluster_daemons.REMOTE_PORT,
             cluster_daemons.REMOTE_KEY,
-            *cleanup_steps(incident, group),
+            *cleanup_steps(data, group),
         ),
         claim=Claim(resources=tuple(hosted_resources)),
     )

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import investigate_draft
@@ -18,13 +18,11 @@ from ha_report.troubles.from_lost_nodes import NodeTrouble
 from ha_report.wording.phrases import listed
 
 
-def with_requester_named(incident: Incident, draft: Finding, trouble: NodeTrouble, fact: Fact) -> Finding:
+def with_requester_named(data: ClusterData, draft: Finding, trouble: NodeTrouble, fact: Fact) -> Finding:
     """Add who requested a shutdown to a finding, or a note that this is unknown."""
     request = trouble.request
     if request and request.reason:
-        return investigate_draft(
-            incident, draft, trouble, FindingFrame(partial(headline, incident, fact), after=draft.remedy)
-        )
+        return investigate_draft(data, draft, trouble, FindingFrame(partial(headline, data, fact), after=draft.remedy))
     if request and (request.of_machine or request.job):
         sentence = Phrase("These files do not show who asked for it.")
         if request.running_job:
@@ -33,7 +31,7 @@ def with_requester_named(incident: Incident, draft: Finding, trouble: NodeTroubl
     return draft
 
 
-def abrupt_log_end_part(incident: Incident, end: BootEnd) -> Part:
+def abrupt_log_end_part(data: ClusterData, end: BootEnd) -> Part:
     """Return what is known of a machine whose log just ends."""
     if end.how is ShutdownKind.UNKNOWN:
         return Part(Aspect.OPEN, Phrase("These files do not have its last lines before the boot."))
@@ -41,14 +39,14 @@ def abrupt_log_end_part(incident: Incident, end: BootEnd) -> Part:
         "Its system log ends with no record of a shutdown or a reset, and these files have no crash dump."
         " A freeze or a loss of power leaves none."
     )
-    return Part(Aspect.OPEN, sentence, quotes(incident, end.sources))
+    return Part(Aspect.OPEN, sentence, quotes(data, end.sources))
 
 
-def loss_headline(incident: Incident, absent: Fact, why: str | None) -> Phrase:
+def loss_headline(data: ClusterData, absent: Fact, why: str | None) -> Phrase:
     """Return the title for a lost node. If a cause is given, the title itself omits how the node was lost."""
     if why and absent.how in (Onset.PANIC.value, Onset.WATCHDOG.value, Onset.LOST.value):
         absent = absent._replace(how=Onset.LOST.value, others=())
-    return headline(incident, absent, why)
+    return headline(data, absent, why)
 
 
 def not_enabled_clause(outside: NodeOutsideCluster) -> Phrase:
@@ -61,9 +59,9 @@ def not_enabled_clause(outside: NodeOutsideCluster) -> Phrase:
     )
 
 
-def no_rejoin_parts(incident: Incident, end: BootEnd | None) -> Iterator[Part]:
+def no_rejoin_parts(data: ClusterData, end: BootEnd | None) -> Iterator[Part]:
     """Yield why the cluster did not start after a boot, if its units show that."""
-    outside = outside_cluster(incident, end.boot.node) if end else None
+    outside = outside_cluster(data, end.boot.node) if end else None
     if end and outside and outside.boot == end.boot and outside.disabled:
         yield Part(
             Aspect.MEANING,

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 
 from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import is_address, is_link_down
 from ha_report.cluster.config.lookups import agent_of, resource_of
 from ha_report.cluster.config.service_names import SERVICE_CLASSES
@@ -72,24 +72,24 @@ _PARAMETER_ERRORS = (
 
 
 @rule("agent-missing")
-def agent_missing(incident: Incident) -> Iterator[Finding]:
+def agent_missing(data: ClusterData) -> Iterator[Finding]:
     """Say that a program, or the agent itself, is not installed on the node.
 
     rc 5 (not installed) bans the resource from that node only, and other nodes are tried.  The same holds for an agent
     that exists but cannot be executed.
     """
-    drbd_failures = failures_caused_by_disconnection(incident)
+    drbd_failures = failures_caused_by_disconnection(data)
     for failures in related_failures(
-        incident, lambda failure: _is_not_installed(failure) and failure not in drbd_failures, whole=True
+        data, lambda failure: _is_not_installed(failure) and failure not in drbd_failures, whole=True
     ):
         not_executable = [failure for failure in failures if _is_not_executable(failure)]
         if not_executable:
-            yield from findings_on(incident, not_executable, partial(_not_executable_finding, incident))
+            yield from findings_on(data, not_executable, partial(_not_executable_finding, data))
         missing = [failure for failure in failures if failure not in not_executable]
-        harmless = [failure for failure in missing if is_harmless_probe_failure(incident, failure)]
+        harmless = [failure for failure in missing if is_harmless_probe_failure(data, failure)]
         for part in (harmless, [failure for failure in missing if failure not in harmless]):
             if part:
-                yield from findings_on(incident, part, partial(_not_installed_finding, incident))
+                yield from findings_on(data, part, partial(_not_installed_finding, data))
 
 
 def _is_not_installed(failure: Failure) -> bool:
@@ -112,7 +112,7 @@ def _is_not_executable(failure: Failure) -> bool:
     )
 
 
-def _not_executable_finding(incident: Incident, failures: list[Failure]) -> Finding:
+def _not_executable_finding(data: ClusterData, failures: list[Failure]) -> Finding:
     first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
     path = _agent_path(first.agent)
     return Finding(
@@ -131,9 +131,9 @@ def _not_executable_finding(incident: Incident, failures: list[Failure]) -> Find
             ),
             system.AGENT_FILE.fill(path=path),
             system.AGENT_INTERPRETER.fill(path=path),
-            *cleanup_steps(incident, failures),
+            *cleanup_steps(data, failures),
         ),
-        verify=(*check(incident, first.resource), watch(incident)),
+        verify=(*check(data, first.resource), watch(data)),
         references=("OCF resource agent API: 4, OCF_ERR_PERM, is a hard error on that node",),
     )
 
@@ -149,13 +149,13 @@ def _agent_path(agent: str | None) -> str:
     return "/usr/lib/ocf/resource.d/PROVIDER/AGENT"
 
 
-def _not_installed_finding(incident: Incident, failures: list[Failure]) -> Finding:
+def _not_installed_finding(data: ClusterData, failures: list[Failure]) -> Finding:
     first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
-    lines = [event for failure in failures for event in lines_of_agent(incident, failure)]
+    lines = [event for failure in failures for event in lines_of_agent(data, failure)]
     absence = next(
         (match for event in lines if (match := _MISSING_PROGRAM.search(agent_message(event) or event.text))), None
     )
-    absent = absence["program"] if absence else reported_reason(incident, first)
+    absent = absence["program"] if absence else reported_reason(data, first)
     no_agent = _is_agent_absent(first)
     agent = first.agent or Phrase("of this resource")
     only_probe = Phrase(
@@ -163,7 +163,7 @@ def _not_installed_finding(incident: Incident, failures: list[Failure]) -> Findi
         resource=first.resource,
         nodes=nodes,
     )
-    parts = [Part(Aspect.MEANING, only_probe)] if is_harmless_probe_failure(incident, first) else []
+    parts = [Part(Aspect.MEANING, only_probe)] if is_harmless_probe_failure(data, first) else []
     has_other_reason = absent is not None and not no_agent and not (absence or _names_what_is_absent(absent))
     no_such_agent = absent is None and is_unknown_agent(first.agent)
     programs = required_programs_text(first.agent)
@@ -192,12 +192,12 @@ def _not_installed_finding(incident: Incident, failures: list[Failure]) -> Findi
         clause = Phrase("its agent returned 5 (not installed), and does not say what is missing")
         cause = Phrase.joined([])
     if is_unspecified:
-        parts += not_installed_parts(incident, first)
+        parts += not_installed_parts(data, first)
     remedy: list[str] = []
     if no_such_agent:
-        remedy += _steps_to_replace_agent(incident, first)
+        remedy += _steps_to_replace_agent(data, first)
     if is_unspecified or has_other_reason:
-        remedy += diagnostic_steps(incident, first.resource, first.node, first.time_us)
+        remedy += diagnostic_steps(data, first.resource, first.node, first.time_us)
     elif not no_such_agent:
         remedy += _install_steps(first, nodes)
     return Finding(
@@ -205,9 +205,9 @@ def _not_installed_finding(incident: Incident, failures: list[Failure]) -> Findi
         title=absent or clause,
         cause=cause,
         parts=tuple(parts),
-        evidence=quotes(incident, tuple(event for event in lines if _MISSING_PROGRAM.search(agent_message(event)))[:2]),
-        remedy=(*remedy, *cleanup_steps(incident, failures)),
-        verify=(*validate(incident, first.resource), watch(incident)),
+        evidence=quotes(data, tuple(event for event in lines if _MISSING_PROGRAM.search(agent_message(event)))[:2]),
+        remedy=(*remedy, *cleanup_steps(data, failures)),
+        verify=(*validate(data, first.resource), watch(data)),
         references=("OCF resource agent API: 5, OCF_ERR_INSTALLED, is a hard error on that node",),
     )
 
@@ -231,11 +231,11 @@ def _unknown_agent_sentence(agent: str) -> Phrase:
     )
 
 
-def _steps_to_replace_agent(incident: Incident, first: Failure) -> Iterator[str]:
+def _steps_to_replace_agent(data: ClusterData, first: Failure) -> Iterator[str]:
     """Yield the steps to give a resource the agent that was meant."""
     yield Phrase("Check which agents are installed, and how {resource} is configured:", resource=first.resource)
     yield system.AGENT_FILES.fill(reason="heartbeat")
-    yield show_resource(incident, first.resource)
+    yield show_resource(data, first.resource)
     if first.agent and (nearest := nearest_agent(first.agent)):
         yield Phrase(
             "If you meant {nearest}, remove {resource} and create it again with that agent: there is no other way to change a resource's agent.",
@@ -265,32 +265,32 @@ def _install_steps(first: Failure, nodes: str) -> Iterator[str]:
 
 
 @rule("agent-misconfigured")
-def agent_misconfigured(incident: Incident) -> Iterator[Finding]:
+def agent_misconfigured(data: ClusterData) -> Iterator[Finding]:
     """Say that a parameter is invalid or missing.
 
     rc 6 (not configured) is fatal for the whole cluster, rc 2 (invalid parameter) on that node.
     """
-    for failures in related_failures(incident, partial(_is_misconfigured, incident), whole=True):
-        yield from findings_on(incident, failures, partial(_misconfigured_finding, incident))
+    for failures in related_failures(data, partial(_is_misconfigured, data), whole=True):
+        yield from findings_on(data, failures, partial(_misconfigured_finding, data))
 
 
-def _is_misconfigured(incident: Incident, failure: Failure) -> bool:
+def _is_misconfigured(data: ClusterData, failure: Failure) -> bool:
     if failure.is_fence_device or failure.timed_out:
         return False
     if failure.rc not in (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED):
         return False
     if not is_address(failure):
         return True
-    attempt = attempt_of(incident, failure)
+    attempt = attempt_of(data, failure)
     if attempt.missing_nic is not None:
         return False
-    return _wrong_parameter(incident, failure) is not None or attempt.kind != "no-interface"
+    return _wrong_parameter(data, failure) is not None or attempt.kind != "no-interface"
 
 
-def _wrong_parameter(incident: Incident, failure: Failure) -> tuple[str, str | None] | None:
+def _wrong_parameter(data: ClusterData, failure: Failure) -> tuple[str, str | None] | None:
     """Return the wrong parameter and its value, by the agent's message or the configuration."""
-    parameters = parameters_at(incident, failure.resource, failure.time_us)
-    for event in lines_of_agent(incident, failure):
+    parameters = parameters_at(data, failure.resource, failure.time_us)
+    for event in lines_of_agent(data, failure):
         for pattern, name in _PARAMETER_ERRORS:
             match = pattern.search(agent_message(event)) or pattern.search(event.text)
             if match:
@@ -317,10 +317,10 @@ def _mentioned_parameter(text: str, parameters: Mapping[str, str] | None) -> tup
     return None
 
 
-def _misconfigured_finding(incident: Incident, failures: list[Failure]) -> Finding:
+def _misconfigured_finding(data: ClusterData, failures: list[Failure]) -> Finding:
     first = failures[0]
-    parameter = _wrong_parameter(incident, first)
-    reason = reported_reason(incident, first)
+    parameter = _wrong_parameter(data, first)
+    reason = reported_reason(data, first)
     is_unexplained_address = parameter is None and is_address(first)
     fault: str
     if is_unexplained_address:
@@ -334,7 +334,7 @@ def _misconfigured_finding(incident: Incident, failures: list[Failure]) -> Findi
             fault = Phrase("its parameter {name} is wrong", name=parameter[0])
     else:
         fault = Phrase("{name}={value} is not valid", name=parameter[0], value=parameter[1])
-    resource = resource_of(incident, first.resource)
+    resource = resource_of(data, first.resource)
     name = parameter[0] if parameter else None
     source = resource.source if resource else None
     if resource and name:
@@ -352,33 +352,33 @@ def _misconfigured_finding(incident: Incident, failures: list[Failure]) -> Findi
         confidence=confidence,
         title=fault,
         cause=cause,
-        evidence=quotes(incident, [source]),
+        evidence=quotes(data, [source]),
         remedy=(
-            *_correction_steps(incident, first.resource, name, reason or ""),
+            *_correction_steps(data, first.resource, name, reason or ""),
             CLEAN_UP,
-            cleanup(incident, first.resource, None),
+            cleanup(data, first.resource, None),
         ),
-        verify=(CHECK_CONFIGURATION, *validate(incident, first.resource)),
+        verify=(CHECK_CONFIGURATION, *validate(data, first.resource)),
         references=("OCF resource agent API: 6, OCF_ERR_CONFIGURED, is fatal for the whole cluster",),
     )
 
 
-def _correction_steps(incident: Incident, resource: str, name: str | None, reason: str) -> Iterator[str]:
+def _correction_steps(data: ClusterData, resource: str, name: str | None, reason: str) -> Iterator[str]:
     """Yield the steps to correct a parameter, or the meta attribute of the clone that the agent requires."""
     attribute = next((word for word in CLONE_ATTRIBUTES if re.search(rf"\b{word}\b", reason)), None)
-    agent = agent_of(incident, resource)
+    agent = agent_of(data, resource)
     if attribute is not None:
         value = re.search(rf"\b{attribute}\s*=\s*\"?([\w-]+)", reason)
         yield Phrase("Set the meta attribute {name} of its clone:", name=attribute)
-        yield from set_clone_meta(incident, resource, attribute, value[1] if value else "true")
+        yield from set_clone_meta(data, resource, attribute, value[1] if value else "true")
     elif name is not None:
         yield Phrase("Correct the parameter {name}:", name=name)
-        yield from set_parameter(incident, resource, name, "VALUE")
+        yield from set_parameter(data, resource, name, "VALUE")
     elif reason and agent and agent.startswith(SERVICE_CLASSES):  # these have no parameters
         return
     elif reason and not _PARAMETER_WORDS.search(reason):  # agents also return 6 for a state that no node can start from
         yield Phrase("This shows how {resource} is configured:", resource=resource)
-        yield show_resource(incident, resource)
+        yield show_resource(data, resource)
     else:
         yield Phrase("Check its configuration, and correct the parameter that the agent rejects:")
-        yield show_resource(incident, resource)
+        yield show_resource(data, resource)

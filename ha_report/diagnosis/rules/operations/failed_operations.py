@@ -6,7 +6,7 @@ Sources: OCF resource agent API; `unpack_rsc_op_failure()` of the scheduler for 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import is_link_down
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.operations.failure_wording import (
@@ -69,29 +69,29 @@ def _failure_filter(*operations: str) -> Callable[[Failure], bool]:
 
 
 @rule("promote-failed", general=True)
-def promote_failed(incident: Incident) -> Iterator[Finding]:
+def promote_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that an instance could not be promoted, with the agent's reason and the number of attempts."""
-    for group in related_failures(incident, _failure_filter("promote")):
-        yield from _findings(incident, group)
+    for group in related_failures(data, _failure_filter("promote")):
+        yield from _findings(data, group)
 
 
 @rule("demote-failed", general=True)
-def demote_failed(incident: Incident) -> Iterator[Finding]:
+def demote_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that an instance could not be demoted; a stop that fails right after is a consequence.
 
     Agents refuse to stop a promoted instance (rc 8), so one failed demote looks like two failures.
     """
-    for group in related_failures(incident, _failure_filter("demote")):
-        yield from _findings(incident, group)
+    for group in related_failures(data, _failure_filter("demote")):
+        yield from _findings(data, group)
 
 
-def _follow_up_failures(incident: Incident, reported: list[Failure]) -> list[Failure]:
+def _follow_up_failures(data: ClusterData, reported: list[Failure]) -> list[Failure]:
     """Return the stops and demotes of the same instance that failed as a consequence of a promote or demote."""
     if reported[0].operation not in ("promote", "demote"):
         return []
     return [
         failure
-        for failure in failures(incident)
+        for failure in failures(data)
         for first in reported
         if failure.operation in ("stop", "demote")
         and failure.operation != first.operation
@@ -106,39 +106,39 @@ def _follow_up_failures(incident: Incident, reported: list[Failure]) -> list[Fai
 
 
 @rule("migrate-failed", general=True)
-def migrate_failed(incident: Incident) -> Iterator[Finding]:
+def migrate_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that a live migration failed; the cluster then stops the resource on both nodes and starts it again."""
-    for group in related_failures(incident, _failure_filter("migrate_to", "migrate_from")):
-        yield from _findings(incident, group)
+    for group in related_failures(data, _failure_filter("migrate_to", "migrate_from")):
+        yield from _findings(data, group)
 
 
 @rule("start-failed", general=True)
-def start_failed(incident: Incident) -> Iterator[Finding]:
+def start_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that a start failed, with the reason that the agent or the service logged.
 
     By default, a single failed start bans the resource from the node (start-failure-is-fatal) until a clean-up.
     """
-    for group in related_failures(incident, _failure_filter("start", "reload", "reload-agent")):
-        if any(reported_reason(incident, failure) or symptom_of_failure(incident, failure) for failure in group):
-            yield from _findings(incident, group)
+    for group in related_failures(data, _failure_filter("start", "reload", "reload-agent")):
+        if any(reported_reason(data, failure) or symptom_of_failure(data, failure) for failure in group):
+            yield from _findings(data, group)
 
 
 @rule("monitor-failed", general=True)
-def monitor_failed(incident: Incident) -> Iterator[Finding]:
+def monitor_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that a monitor found a problem other than a stopped service."""
-    for group in related_failures(incident, _failure_filter("monitor", "asyncmon")):
+    for group in related_failures(data, _failure_filter("monitor", "asyncmon")):
         if group[0].rc == OcfRc.NOT_RUNNING:
             continue
         if group[0].operation == "asyncmon":
-            yield finding_from(incident, group, _manually_failed_finding(incident, group))
+            yield finding_from(data, group, _manually_failed_finding(data, group))
             continue
-        if not any(reported_reason(incident, failure) for failure in group) and group[0].rc in _WRONG_ROLE_RCS:
-            yield finding_from(incident, group, _wrong_role_finding(incident, group))
-        elif any(reported_reason(incident, failure) or ("monitor", failure.rc) in _STATE_CLAUSES for failure in group):
-            yield from _findings(incident, group)
+        if not any(reported_reason(data, failure) for failure in group) and group[0].rc in _WRONG_ROLE_RCS:
+            yield finding_from(data, group, _wrong_role_finding(data, group))
+        elif any(reported_reason(data, failure) or ("monitor", failure.rc) in _STATE_CLAUSES for failure in group):
+            yield from _findings(data, group)
 
 
-def _wrong_role_finding(incident: Incident, failures: list[Failure]) -> Finding:
+def _wrong_role_finding(data: ClusterData, failures: list[Failure]) -> Finding:
     """Return the conclusion that an instance runs, but not in the role that the cluster gave it."""
     first = failures[0]
     return Finding(
@@ -149,18 +149,18 @@ def _wrong_role_finding(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         remedy=(
             Phrase("Check where it is promoted now:"),
-            watch(incident),
+            watch(data),
             Phrase(
                 "Change roles only through the cluster. After work in maintenance mode, have the cluster check what is running before you leave that mode:"
             ),
-            reprobe_command(incident, first.resource),
-            *cleanup_steps(incident, failures),
+            reprobe_command(data, first.resource),
+            *cleanup_steps(data, failures),
         ),
         references=("OCF resource agent API: 8, running promoted",),
     )
 
 
-def _manually_failed_finding(incident: Incident, failures: list[Failure]) -> Finding:
+def _manually_failed_finding(data: ClusterData, failures: list[Failure]) -> Finding:
     """Return the conclusion that somebody declared a resource failed: only crm_resource --fail writes asyncmon."""
     return Finding(
         confidence=LIKELY,
@@ -175,44 +175,44 @@ def _manually_failed_finding(incident: Incident, failures: list[Failure]) -> Fin
         ),
         remedy=(
             Phrase("If this was a test, clean up:"),
-            *cleanup_commands(incident, failures),
+            *cleanup_commands(data, failures),
         ),
     )
 
 
 @rule("stop-failed", general=True)
-def stop_failed(incident: Incident) -> Iterator[Finding]:
+def stop_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that a stop failed, why, and whether the resource is blocked or its node was fenced.
 
     A failed stop is the worst failure: the cluster no longer knows whether the resource is down.
     """
-    for group in related_failures(incident, lambda failure: failure.operation == "stop" and not failure.timed_out):
-        yield from _findings(incident, group)
+    for group in related_failures(data, lambda failure: failure.operation == "stop" and not failure.timed_out):
+        yield from _findings(data, group)
 
 
 @rule("unexplained", last_resort=True)
-def unexplained(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
+def unexplained(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say that an operation failed and its cause is not known.
 
     Every failure that no other rule explains gets such a finding.  Past failures that are in no log are left to
     failure-still-listed.
     """
-    past_failures = {stale.failure for stale in stale_failures(incident) if stale.is_only_in_status}
-    covered = explained_failures(incident, findings)
-    for group in related_failures(incident, lambda failure: failure not in past_failures):
+    past_failures = {stale.failure for stale in stale_failures(data) if stale.is_only_in_status}
+    covered = explained_failures(data, findings)
+    for group in related_failures(data, lambda failure: failure not in past_failures):
         if not covered.issuperset(group):
-            yield from _findings(incident, group, is_last_resort=True)
+            yield from _findings(data, group, is_last_resort=True)
 
 
-def _findings(incident: Incident, failures: list[Failure], *, is_last_resort: bool = False) -> Iterator[Finding]:
-    conclude = partial(_conclusion, incident, is_last_resort=is_last_resort)
-    return findings_on(incident, failures, conclude, partial(_follow_up_failures, incident))
+def _findings(data: ClusterData, failures: list[Failure], *, is_last_resort: bool = False) -> Iterator[Finding]:
+    conclude = partial(_conclusion, data, is_last_resort=is_last_resort)
+    return findings_on(data, failures, conclude, partial(_follow_up_failures, data))
 
 
-def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: bool) -> Finding:
+def _conclusion(data: ClusterData, failures: list[Failure], *, is_last_resort: bool) -> Finding:
     """Return the conclusion that follows from the return code and the exit reason alone."""
     first = failures[0]
-    reason = next((words for failure in failures if (words := reported_reason(incident, failure))), None)
+    reason = next((words for failure in failures if (words := reported_reason(data, failure))), None)
     state = None if reason else _STATE_CLAUSES.get((first.operation, first.rc))
     meaning = None if reason or state else silent_result_meaning(first)
     clause = reason or state or (meaning and meaning.title)
@@ -222,28 +222,28 @@ def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: 
     if meaning:
         cause = meaning.cause
     elif is_unexplained:
-        cause = _no_evidence_sentence(incident, first)
+        cause = _no_evidence_sentence(data, first)
     else:
         cause = _return_code_sentence(first, reason)
     is_guess = is_unexplained or (is_last_resort and not first.agent_type)
     remedy: list[str] = []
     if not is_last_resort:
-        remedy += still_running_warning(incident, failures)
+        remedy += still_running_warning(data, failures)
     if meaning:
-        remedy += silent_result_steps(incident, first, meaning)
+        remedy += silent_result_steps(data, first, meaning)
     else:
-        remedy += _next_steps(incident, first)
-    remedy += [*steps_for_data(incident, first), *cleanup_steps(incident, failures)]
+        remedy += _next_steps(data, first)
+    remedy += [*steps_for_data(data, first), *cleanup_steps(data, failures)]
     verify: tuple[str, ...] = ()
     reference = "OCF resource agent API: return codes"
     if first.operation == "stop":
-        verify = Phrase("The resource must be neither FAILED nor blocked:"), watch(incident)
+        verify = Phrase("The resource must be neither FAILED nor blocked:"), watch(data)
         reference = _ON_FAIL_REFERENCE
     return Finding(
         confidence=POSSIBLE if is_guess else _confidence(first, reason),
         title=clause or _result_clause(first),
         cause=cause,
-        parts=tuple(simultaneous_failure_parts(incident, first)) if is_unexplained else (),
+        parts=tuple(simultaneous_failure_parts(data, first)) if is_unexplained else (),
         claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE, basis=Basis.QUOTED if reason else basis),
         remedy=tuple(remedy),
         verify=verify,
@@ -270,8 +270,8 @@ def _result_clause(failure: Failure) -> str:
     return Phrase("the reason is not known")
 
 
-def _no_evidence_sentence(incident: Incident, failure: Failure) -> str:
-    if leads_of(incident, from_failures.trouble_of_failure(incident, failure)):
+def _no_evidence_sentence(data: ClusterData, failure: Failure) -> str:
+    if leads_of(data, from_failures.trouble_of_failure(data, failure)):
         return ""
     return Phrase("No line in these files shows why.")
 
@@ -285,11 +285,11 @@ def _return_code_sentence(failure: Failure, reason: str | None) -> str:
     return Phrase("The agent returned {answer}.", answer=return_code_text(failure))
 
 
-def _next_steps(incident: Incident, failure: Failure) -> Iterator[str]:
-    yield from diagnostic_steps(incident, failure.resource, failure.node, failure.time_us)
+def _next_steps(data: ClusterData, failure: Failure) -> Iterator[str]:
+    yield from diagnostic_steps(data, failure.resource, failure.node, failure.time_us)
     if failure.operation == "stop" and failure.rc in (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED):
         yield Phrase(
             "The agent rejects its configuration, so another stop would also fail. Correct the parameter first."
         )
-    elif failure.operation == "stop" and not is_cleaned_up(incident, failure):
+    elif failure.operation == "stop" and not is_cleaned_up(data, failure):
         yield Phrase("After the clean-up, the cluster retries the stop.")

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import takewhile
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.operations.haresources import FailedScript, failed_scripts, is_started_again
@@ -44,13 +44,13 @@ _RESOURCE_LABELS = {
 
 
 @rule("haresources-failed")
-def haresources_failed(incident: Incident) -> Iterator[Finding]:
+def haresources_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that a resource of Heartbeat could not be started or stopped, with the reason that its script reports."""
-    for failed in failed_scripts(incident):
-        yield _finding(incident, failed)
+    for failed in failed_scripts(data):
+        yield _finding(data, failed)
 
 
-def _finding(incident: Incident, failed: FailedScript) -> Finding:
+def _finding(data: ClusterData, failed: FailedScript) -> Finding:
     """Return the finding for a script.
 
     Most run an OCF agent, whose symptoms apply, but not their remedies for Pacemaker.
@@ -62,7 +62,7 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
         "Then have heartbeat start the resources again: restart it on {node}. This interrupts what runs there.",
         node=node,
     )
-    conclusion = _conclusion(incident, failed, node)
+    conclusion = _conclusion(data, failed, node)
     remedy = conclusion.remedy
     if "resource-script-not-compliant" not in kinds:
         remedy += (restart,)
@@ -70,23 +70,23 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
         parts=(Part(Aspect.MEANING, gave_up),) if "resources-given-up" in kinds else (),
         node=failed.node,
         time=utc(failed.first.time_us),
-        evidence=quotes(incident, [*failed.complaints[:_MAX_QUOTED], *failed.results[:_MAX_QUOTED]]),
+        evidence=quotes(data, [*failed.complaints[:_MAX_QUOTED], *failed.results[:_MAX_QUOTED]]),
         remedy=remedy,
         verify=(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),
     )
     if conclusion.confidence == CERTAIN or not failed.complaints:
         return draft
     trouble = from_failures.trouble_of_reports(
-        incident, TroubleKind.OPERATION, failed.complaints, {"resource": failed.name}, failed.name
+        data, TroubleKind.OPERATION, failed.complaints, {"resource": failed.name}, failed.name
     )
     frame = FindingFrame(
         lambda why: Phrase("{what} failed on {node}: {reason}", what=_describe_resource(failed), node=node, reason=why)
     )
-    finding = investigate_draft(incident, draft, trouble, frame)
+    finding = investigate_draft(data, draft, trouble, frame)
     return finding._replace(remedy=draft.remedy, verify=draft.verify)
 
 
-def _conclusion(incident: Incident, failed: FailedScript, node: str) -> Finding:
+def _conclusion(data: ClusterData, failed: FailedScript, node: str) -> Finding:
     """Return why a script failed."""
     if missing := next(filter(None, (_MISSING.search(event.text) for event in failed.complaints)), None):
         return _missing_program_finding(
@@ -107,18 +107,18 @@ def _conclusion(incident: Incident, failed: FailedScript, node: str) -> Finding:
             ),
         )
     if any(event.kind == "resource-script-not-compliant" for event in failed.results):
-        return _non_lsb_stop_finding(incident, failed, node)
-    return _generic_finding(incident, failed, node)
+        return _non_lsb_stop_finding(data, failed, node)
+    return _generic_finding(data, failed, node)
 
 
-def _script_output(incident: Incident, failed: FailedScript) -> list[str]:
+def _script_output(data: ClusterData, failed: FailedScript) -> list[str]:
     """Return what a script printed: ha-debug has it, without time and level, right above the result."""
-    above = incident.quotes.around(Source(failed.first.file, failed.first.line), _MAX_QUOTED, -1)
+    above = data.quotes.around(Source(failed.first.file, failed.first.line), _MAX_QUOTED, -1)
     lines = takewhile(lambda line: not _LOG_HEADER.search(line.text), reversed(above))
     return [line.text.strip() for line in lines if clarity(line.text) or "usage" in line.text.lower()][::-1]
 
 
-def _non_lsb_stop_finding(incident: Incident, failed: FailedScript, node: str) -> Finding:
+def _non_lsb_stop_finding(data: ClusterData, failed: FailedScript, node: str) -> Finding:
     """Return the finding for a script that fails to stop an already stopped service, which LSB forbids."""
     finding = Finding(
         confidence=CERTAIN,
@@ -142,7 +142,7 @@ def _non_lsb_stop_finding(incident: Incident, failed: FailedScript, node: str) -
             cluster_daemons.HEARTBEAT_SCRIPT_STOP.fill(file=_script_path(failed)),
         ),
     )
-    if is_started_again(incident, failed):
+    if is_started_again(data, failed):
         return finding._replace(
             remedy=(Phrase("Correct the script so that a stop returns 0 when nothing is running."),)
         )
@@ -172,8 +172,8 @@ def _missing_program_finding(resource: str, node: str, program: str) -> Finding:
     )
 
 
-def _generic_finding(incident: Incident, failed: FailedScript, node: str) -> Finding:
-    words = clearest_message([*(event.text for event in failed.complaints), *_script_output(incident, failed)])
+def _generic_finding(data: ClusterData, failed: FailedScript, node: str) -> Finding:
+    words = clearest_message([*(event.text for event in failed.complaints), *_script_output(data, failed)])
     code = next((event.rc for event in failed.results if event.rc is not None), None)
     reason = words or Phrase("its script returned code {code}", code=code)
     if not words and code is None:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.ip_addresses import is_address
 from ha_report.cluster.config.lookups import failure_timeout_of
 from ha_report.cluster.event_lookups import has_time, quotes, results_of
@@ -58,40 +58,40 @@ class ShortRun(NamedTuple):
 
 
 @rule("ends-after-start", general=True)
-def ends_after_start(incident: Incident) -> Iterator[Finding]:
+def ends_after_start(data: ClusterData) -> Iterator[Finding]:
     """Say that a service exits within two minutes of each start.
 
     The starts succeed, so the reason is not in the cluster or the agent's parameters, but in the service's own log.
     """
     by_resource: dict[str, list[Failure]] = defaultdict(list)
-    for failure in failures(incident):
-        if _has_service_exited(incident, failure):
+    for failure in failures(data):
+        if _has_service_exited(data, failure):
             by_resource[failure.resource].append(failure)
     for resource, resource_failures in by_resource.items():
         unexplained = (
-            run for run in _short_runs(incident, resource, resource_failures) if not _has_symptom(incident, run.failure)
+            run for run in _short_runs(data, resource, resource_failures) if not _has_symptom(data, run.failure)
         )
         ordered = sorted(unexplained, key=lambda run: run.end_us)
-        for runs in in_runs(ordered, partial(_is_in_same_incident, incident)):
+        for runs in in_runs(ordered, partial(_is_in_same_incident, data)):
             if max(Counter(run.start.node for run in runs).values()) >= _MIN_SHORT_RUNS:
-                yield _finding(incident, resource, runs)
+                yield _finding(data, resource, runs)
 
 
-@per_incident
-def _has_symptom(incident: Incident, failure: Failure) -> bool:
+@per_cluster
+def _has_symptom(data: ClusterData, failure: Failure) -> bool:
     """Say whether a known message explains a failure.  In a long series of equal ones, the ends decide if they agree."""
-    answers = {_has_symptom(incident, end) for end in series_ends_by_failure(incident).get(failure, ())}
+    answers = {_has_symptom(data, end) for end in series_ends_by_failure(data).get(failure, ())}
     if len(answers) == 1:
         return answers.pop()
-    return symptom_of_failure(incident, failure) is not None
+    return symptom_of_failure(data, failure) is not None
 
 
-def _is_in_same_incident(incident: Incident, runs: list[ShortRun], run: ShortRun) -> bool:
+def _is_in_same_incident(data: ClusterData, runs: list[ShortRun], run: ShortRun) -> bool:
     before = runs[-1].failure
-    return before is run.failure or not are_apart(incident, before.operations[-1], run.failure.first)
+    return before is run.failure or not are_apart(data, before.operations[-1], run.failure.first)
 
 
-def _has_service_exited(incident: Incident, failure: Failure) -> bool:
+def _has_service_exited(data: ClusterData, failure: Failure) -> bool:
     """Say whether a recurring monitor found the service stopped."""
     if failure.operation != "monitor" or failure.is_probe or failure.timed_out or is_address(failure):
         return False
@@ -99,14 +99,14 @@ def _has_service_exited(incident: Incident, failure: Failure) -> bool:
         return False
     if failure.rc == OcfRc.NOT_RUNNING:
         return True
-    reason = reported_reason(incident, failure)
+    reason = reported_reason(data, failure)
     return reason is not None and _ENDED.search(reason) is not None
 
 
-def _short_runs(incident: Incident, resource: str, resource_failures: list[Failure]) -> Iterator[ShortRun]:
+def _short_runs(data: ClusterData, resource: str, resource_failures: list[Failure]) -> Iterator[ShortRun]:
     """Yield the short runs, each start once."""
     starts: dict[str | None, list[TimedEvent]] = defaultdict(list)
-    for event in sorted(filter(has_time, results_of(incident, resource)), key=lambda event: event.time_us):
+    for event in sorted(filter(has_time, results_of(data, resource)), key=lambda event: event.time_us):
         if event.operation == "start" and event.rc == OcfRc.OK:
             starts[event.node].append(event)
     used: set[tuple[str | None, int]] = set()
@@ -122,20 +122,20 @@ def _short_runs(incident: Incident, resource: str, resource_failures: list[Failu
                 yield ShortRun(start, end_us, failure)
 
 
-def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding:
+def _finding(data: ClusterData, resource: str, runs: list[ShortRun]) -> Finding:
     first = runs[0]
     failures = list(dict.fromkeys(run.failure for run in runs))
     nodes = listed(run.start.node for run in runs if run.start.node)
-    expiry = failure_timeout_of(incident, resource)
+    expiry = failure_timeout_of(data, resource)
     expiry_note = Phrase(
         "failure-timeout ({time}) clears each failure, so the cluster never stops trying.", time=expiry
     )
-    trouble = from_failures.trouble_of_failure(incident, failures[0])
+    trouble = from_failures.trouble_of_failure(data, failures[0])
     sentences = [Phrase("Each start succeeded, but the next monitor found that the service was no longer running.")]
     search: list[str] = []
-    if not leads_of(incident, trouble):
+    if not leads_of(data, trouble):
         sentences.append(Phrase("Look for the reason in the service's own log, or in what it prints when it starts."))
-        search += diagnostic_steps(incident, resource, trouble.node, trouble.time_us)
+        search += diagnostic_steps(data, resource, trouble.node, trouble.time_us)
     draft = Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase(
@@ -147,25 +147,25 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         ),
         cause=Phrase.joined(sentences),
         parts=(Part(Aspect.MEANING, expiry_note),) if expiry else (),
-        claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in failures))),
+        claim=Claim(facts=ids_of(*(failed_facts(data)[failure] for failure in failures))),
         resource=resource,
         node=first.start.node,
         time=utc(first.end_us),
         evidence=merge_evidence(
-            *(result_lines(incident, failure) for failure in failures),
-            quotes(incident, (run.start for run in runs[:_MAX_QUOTED])),
+            *(result_lines(data, failure) for failure in failures),
+            quotes(data, (run.start for run in runs[:_MAX_QUOTED])),
         ),
-        verify=(Phrase("It must still be running two minutes after it starts:"), watch(incident)),
-        remedy=(*search, *cleanup_steps(incident, failures)),
+        verify=(Phrase("It must still be running two minutes after it starts:"), watch(data)),
+        remedy=(*search, *cleanup_steps(data, failures)),
     )
-    frame = FindingFrame(partial(failure_title, failures), after=cleanup_steps(incident, failures))
-    return investigate_draft(incident, draft, trouble, frame)
+    frame = FindingFrame(partial(failure_title, failures), after=cleanup_steps(data, failures))
+    return investigate_draft(data, draft, trouble, frame)
 
 
 @rule("start-failed-unnoticed")
-def start_failed_unnoticed(incident: Incident) -> Iterator[Finding]:
+def start_failed_unnoticed(data: ClusterData) -> Iterator[Finding]:
     """Say that a service is shown as started, though its unit's start command failed and left no process."""
-    for failed in unnoticed_failed_starts(incident).values():
+    for failed in unnoticed_failed_starts(data).values():
         yield Finding(
             confidence=CAUSE_UNKNOWN,
             title=Phrase(
@@ -173,13 +173,13 @@ def start_failed_unnoticed(incident: Incident) -> Iterator[Finding]:
                 resource=failed.resource,
                 node=failed.node,
             ),
-            cause=Phrase.joined(list(_cause_sentences(incident, failed))),
+            cause=Phrase.joined(list(_cause_sentences(data, failed))),
             claim=Claim(basis=Basis.NONE),
             resource=failed.resource,
             node=failed.node,
             time=utc(failed.since_us),
-            evidence=(*failed.output[-_MAX_QUOTED:], *quotes(incident, failed.sources)),
-            remedy=_remedy(incident, failed),
+            evidence=(*failed.output[-_MAX_QUOTED:], *quotes(data, failed.sources)),
+            remedy=_remedy(data, failed),
             verify=(
                 Phrase('The unit must be "active (running)":'),
                 system.UNIT.fill(unit=failed.unit).on(failed.node),
@@ -187,23 +187,23 @@ def start_failed_unnoticed(incident: Incident) -> Iterator[Finding]:
         )
 
 
-def _cause_sentences(incident: Incident, failed: UnnoticedFailedStart) -> Iterator[str]:
+def _cause_sentences(data: ClusterData, failed: UnnoticedFailedStart) -> Iterator[str]:
     yield Phrase(
         'Its start command exited with status {status} and left no process, but systemd keeps {unit} "active (exited)".',
         status=failed.exit_status,
         unit=failed.unit,
     )
-    if lines := [incident.fields_of(line.text) for line in failed.output[-_MAX_QUOTED:]]:
+    if lines := [data.fields_of(line.text) for line in failed.output[-_MAX_QUOTED:]]:
         words = " / ".join(line.message for line in lines)
         yield Phrase("{program} logged: {words}", program=lines[0].program, words=words)
 
 
-def _remedy(incident: Incident, failed: UnnoticedFailedStart) -> tuple[str, ...]:
+def _remedy(data: ClusterData, failed: UnnoticedFailedStart) -> tuple[str, ...]:
     return (
         Phrase("On {node}, correct the error that {unit} logged when it started.", node=failed.node, unit=failed.unit),
         Phrase(
             "Then restart {resource}, as a clean-up does not start it. This interrupts whatever depends on it:",
             resource=failed.resource,
         ),
-        *restart(incident, failed.resource, failed.node),
+        *restart(data, failed.resource, failed.node),
     )

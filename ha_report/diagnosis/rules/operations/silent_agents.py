@@ -12,7 +12,7 @@ from functools import partial
 from typing import NamedTuple
 
 from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.ip_addresses import is_address
 from ha_report.cluster.event_lookups import file_rank, quotes
 from ha_report.cluster.grouping import grouped
@@ -47,17 +47,15 @@ _NO_RESULT_SENTENCE = Phrase(
 
 
 @rule("agent-killed")
-def agent_killed(incident: Incident) -> Iterator[Finding]:
+def agent_killed(data: ClusterData) -> Iterator[Finding]:
     """Say that a signal killed an agent before it returned, and whether the node was out of memory at that time.
 
     The cluster counts it as return code 1 (error).  An agent that the cluster itself killed after its timeout is another
     finding (operation-timeout).
     """
-    for group in related_failures(
-        incident, lambda failure: _is_run_of_agent(failure) and bool(_kill_event(incident, failure))
-    ):
-        killed = [line for failure in group if (line := _kill_event(incident, failure))]
-        yield finding_from(incident, group, _killed_agent_finding(incident, group, killed))
+    for group in related_failures(data, lambda failure: _is_run_of_agent(failure) and bool(_kill_event(data, failure))):
+        killed = [line for failure in group if (line := _kill_event(data, failure))]
+        yield finding_from(data, group, _killed_agent_finding(data, group, killed))
 
 
 def _is_run_of_agent(failure: Failure) -> bool:
@@ -66,21 +64,21 @@ def _is_run_of_agent(failure: Failure) -> bool:
     return run_by_agent and failure.operation in _OPERATIONS and not failure.timed_out
 
 
-def _kill_event(incident: Incident, failure: Failure) -> Event | None:
+def _kill_event(data: ClusterData, failure: Failure) -> Event | None:
     """Return the executor's line about the signal that killed the agent, or about a run that returned no result."""
-    return _event_for_run(logged_with_result(incident, failure, "agent-killed"), failure) or _run_without_result(
-        incident, failure
+    return _event_for_run(logged_with_result(data, failure, "agent-killed"), failure) or _run_without_result(
+        data, failure
     )
 
 
-def _run_without_result(incident: Incident, failure: Failure) -> Event | None:
+def _run_without_result(data: ClusterData, failure: Failure) -> Event | None:
     """Return lrmd's line (cluster-glue) for the start of a run that neither returned a result nor timed out."""
     if failure.first.status != _LRM_OP_ERROR:
         return None
-    started = _event_for_run(logged_for_run(incident, failure, "operation-started"), failure)
+    started = _event_for_run(logged_for_run(data, failure, "operation-started"), failure)
     if started is None or started.value is None:
         return None
-    ended = logged_for_run(incident, failure, "operation-ended", "agent-exited")
+    ended = logged_for_run(data, failure, "operation-ended", "agent-exited")
     pid = whole_number(started.value)
     if any(event.value == started.value or event.pid == pid for event in ended):
         return None
@@ -100,36 +98,36 @@ def _event_for_run(events: Sequence[Event], failure: Failure) -> Event | None:
     return min(results, key=lambda event: file_rank(event.file), default=None)
 
 
-def _killed_agent_finding(incident: Incident, failures: list[Failure], killed: Sequence[Event]) -> Finding:
+def _killed_agent_finding(data: ClusterData, failures: list[Failure], killed: Sequence[Event]) -> Finding:
     first = failures[0]
     signal = killed[0].value if killed[0].kind == "agent-killed" else None
     if signal:
         clause = Phrase("its agent was killed by signal {signal}", signal=signal)
     else:
         clause = Phrase("its agent was killed by a signal")
-    oom_kills = logged_with_result(incident, first, "oom-kill")[:1]
+    oom_kills = logged_with_result(data, first, "oom-kill")[:1]
     return Finding(
         confidence=CAUSE_UNKNOWN if signal else LIKELY,
         title=failure_title(failures, clause),
         cause=Phrase.joined([_NO_RESULT_SENTENCE, *(_oom_sentence(event) for event in oom_kills)]),
-        evidence=quotes(incident, (*killed, *oom_kills)),
-        remedy=(*_steps_to_find_killer(incident, failures, oom_kills), *cleanup_steps(incident, failures)),
+        evidence=quotes(data, (*killed, *oom_kills)),
+        remedy=(*_steps_to_find_killer(data, failures, oom_kills), *cleanup_steps(data, failures)),
         references=("Pacemaker: a signal that ends an agent counts as an answer of 1 (error)",),
     )
 
 
-def _steps_to_find_killer(incident: Incident, failures: list[Failure], oom_kills: Sequence[Event]) -> Iterator[str]:
+def _steps_to_find_killer(data: ClusterData, failures: list[Failure], oom_kills: Sequence[Event]) -> Iterator[str]:
     first, location = failures[0], on_nodes_phrase(failures)
     if oom_kills:
         yield Phrase("Find out what used up the memory{where}.", where=location)
-    elif has_kernel_log(incident, first.node, first.time_us):
+    elif has_kernel_log(data, first.node, first.time_us):
         yield Phrase("Find out what killed it{where}: a person, or a watchdog.", where=location)
     else:
         yield Phrase(
             "Find out what killed it{where}: a person, a watchdog, or the kernel because memory ran out:",
             where=location,
         )
-        yield kernel_log(incident, first.resource, first.time_us)
+        yield kernel_log(data, first.resource, first.time_us)
 
 
 def _oom_sentence(event: Event) -> Phrase:
@@ -140,33 +138,33 @@ def _oom_sentence(event: Event) -> Phrase:
 
 
 @rule("agent-silent")
-def agent_silent(incident: Incident) -> Iterator[Finding]:
+def agent_silent(data: ClusterData) -> Iterator[Finding]:
     """Say that an agent returned 1 (error) and neither logged nor printed anything.
 
     The detail log has everything that agents print and log.  So their silence is proved only if that log has the same run,
     and no lines were dropped at that time.
     """
-    for group in related_failures(incident, partial(_is_silent, incident)):
-        yield from findings_on(incident, group, partial(_silent_agent_finding, incident))
+    for group in related_failures(data, partial(_is_silent, data)):
+        yield from findings_on(data, group, partial(_silent_agent_finding, data))
 
 
-def _is_silent(incident: Incident, failure: Failure) -> bool:
+def _is_silent(data: ClusterData, failure: Failure) -> bool:
     """Say whether only the return code is known; for addresses, another rule examines the network."""
     generic = failure.rc == OcfRc.UNKNOWN_ERROR and agent_answered(failure)
-    if not (generic and _is_run_of_agent(failure)) or is_address(failure) or not _run_end_event(incident, failure):
+    if not (generic and _is_run_of_agent(failure)) or is_address(failure) or not _run_end_event(data, failure):
         return False
-    return reported_reason(incident, failure) is None and symptom_of_failure(incident, failure) is None
+    return reported_reason(data, failure) is None and symptom_of_failure(data, failure) is None
 
 
-def _run_end_event(incident: Incident, failure: Failure) -> Event | None:
+def _run_end_event(data: ClusterData, failure: Failure) -> Event | None:
     """Return the executor's line about the end of the run, unless a log of the node lost lines at that time."""
-    if logged_for_run(incident, failure, "log-lost") or _kill_event(incident, failure):
+    if logged_for_run(data, failure, "log-lost") or _kill_event(data, failure):
         return None
-    return _event_for_run(logged_with_result(incident, failure, "operation-ended"), failure)
+    return _event_for_run(logged_with_result(data, failure, "operation-ended"), failure)
 
 
-def _silent_agent_finding(incident: Incident, failures: list[Failure]) -> Finding:
-    first, runs = failures[0], [run for failure in failures if (run := _run_end_event(incident, failure))]
+def _silent_agent_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+    first, runs = failures[0], [run for failure in failures if (run := _run_end_event(data, failure))]
     return Finding(
         confidence=LIKELY,
         title=Phrase("its agent returned {answer} without a message", answer=return_code_text(first)),
@@ -175,10 +173,10 @@ def _silent_agent_finding(incident: Incident, failures: list[Failure]) -> Findin
             "The executor's log shows the run{process}, but no message or output from the agent.",
             process=Phrase(" (process {pid})", pid=runs[0].value) if runs[0].value else "",
         ),
-        evidence=quotes(incident, runs),
+        evidence=quotes(data, runs),
         remedy=(
-            *diagnostic_steps(incident, first.resource, first.node, first.time_us),
-            *cleanup_steps(incident, failures),
+            *diagnostic_steps(data, first.resource, first.node, first.time_us),
+            *cleanup_steps(data, failures),
         ),
         references=("OCF resource agent API: 1, OCF_ERR_GENERIC, tells nothing but that it failed",),
     )
@@ -237,19 +235,19 @@ def silent_result_meaning(failure: Failure) -> SilentResultMeaning | None:
     return agent_meaning or _GENERIC_MEANINGS.get(failure.rc)
 
 
-def silent_result_steps(incident: Incident, failure: Failure, meaning: SilentResultMeaning) -> tuple[str, ...]:
+def silent_result_steps(data: ClusterData, failure: Failure, meaning: SilentResultMeaning) -> tuple[str, ...]:
     """Return the steps to look closer, with the parameters of the resource in the command."""
-    parameters = parameters_at(incident, failure.resource, failure.time_us) or {}
+    parameters = parameters_at(data, failure.resource, failure.time_us) or {}
     return meaning.instruction, meaning.command.fill_or_none(parameters) or meaning.command
 
 
-def not_installed_parts(incident: Incident, failure: Failure) -> Iterator[Part]:
+def not_installed_parts(data: ClusterData, failure: Failure) -> Iterator[Part]:
     """Yield the possible causes of rc 5 (not installed) without a message.
 
     The agent exists if it runs another resource there.
     """
     node = failure.node or Phrase("the node")
-    if other := _working_agents(incident).get((failure.agent, failure.node)):
+    if other := _working_agents(data).get((failure.agent, failure.node)):
         yield Part(
             Aspect.RULED_OUT,
             Phrase("The agent itself is installed: it runs {resource} on {node}.", resource=other, node=node),
@@ -265,16 +263,16 @@ def not_installed_parts(incident: Incident, failure: Failure) -> Iterator[Part]:
     )
 
 
-@per_incident
-def _working_agents(incident: Incident) -> dict[tuple[str | None, str | None], str]:
+@per_cluster
+def _working_agents(data: ClusterData) -> dict[tuple[str | None, str | None], str]:
     """Return by agent and node the first resource that runs there without a failure."""
-    working = (state for state in reversed(incident.resources) if state.agent and state.runs and not state.failed)
+    working = (state for state in reversed(data.resources) if state.agent and state.runs and not state.failed)
     return {(state.agent, state.node): state.id for state in working}
 
 
-def simultaneous_failure_parts(incident: Incident, failure: Failure) -> Iterator[Part]:
+def simultaneous_failure_parts(data: ClusterData, failure: Failure) -> Iterator[Part]:
     """Yield which other resources failed in the same way at the same time, as one cause is likelier than several."""
-    others = _failed_together(incident, _result_key(failure)).get(failure)
+    others = _failed_together(data, _result_key(failure)).get(failure)
     if not (others and failure.node):
         return
     words = {"resources": others, "node": failure.node}
@@ -295,19 +293,19 @@ def _result_key(failure: Failure) -> Hashable:
     return failure.node, failure.operation, failure.rc, failure.timed_out
 
 
-@per_incident
-def _failures_by_result(incident: Incident) -> dict[Hashable, list[Failure]]:
+@per_cluster
+def _failures_by_result(data: ClusterData) -> dict[Hashable, list[Failure]]:
     """Group the dated failures by node, operation and result, in chronological order."""
-    return grouped((failure for failure in failures(incident) if failure.time_us is not None), _result_key)
+    return grouped((failure for failure in failures(data) if failure.time_us is not None), _result_key)
 
 
-@per_incident
-def _failed_together(incident: Incident, result: Hashable) -> dict[Failure, str]:
+@per_cluster
+def _failed_together(data: ClusterData, result: Hashable) -> dict[Failure, str]:
     """Map each failure with this result to the other resources that failed in the same way at about the same time.
 
     This uses a sliding window, since thousands of resources can fail in the same second.
     """
-    same_result = _failures_by_result(incident).get(result, [])
+    same_result = _failures_by_result(data).get(result, [])
     times = known_times(same_result)
     first = end = 0  # the window is same_result[first:end]
     counts: Counter[str] = Counter()

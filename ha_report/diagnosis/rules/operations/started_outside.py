@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.cluster.event_lookups import quotes
@@ -20,23 +20,21 @@ from ha_report.wording.phrases import listed
 
 
 @rule("started-outside")
-def started_outside(incident: Incident) -> Iterator[Finding]:
+def started_outside(data: ClusterData) -> Iterator[Finding]:
     """Say that a resource ran before the cluster started it, which means that another program also starts it.
 
     A probe that finds a resource running is no proof by itself, as it also happens after a refresh.  It is one if the
     resource was new in the configuration, or ran on several nodes without a partition.
     """
-    return (_finding(incident, running) for running in found_running(incident))
+    return (_finding(data, running) for running in found_running(data))
 
 
-def _finding(incident: Incident, running: FoundRunning) -> Finding:
-    agent = agent_of(incident, running.resource)
-    address = (parameters_of(incident, running.resource) or {}).get("ip")
+def _finding(data: ClusterData, running: FoundRunning) -> Finding:
+    agent = agent_of(data, running.resource)
+    address = (parameters_of(data, running.resource) or {}).get("ip")
     is_address = agent_type(agent) in ADDRESS_AGENTS
     nodes = listed(running.nodes)
-    units = {
-        node: unit for node in running.nodes if (unit := unit_of(incident, node, agent)) and unit.state == "enabled"
-    }
+    units = {node: unit for node in running.nodes if (unit := unit_of(data, node, agent)) and unit.state == "enabled"}
     if running.creation_event is None:
         confidence = LIKELY
     elif running.is_on_several_nodes:
@@ -52,7 +50,7 @@ def _finding(incident: Incident, running: FoundRunning) -> Finding:
     else:
         cause = Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes)
     twice = Phrase(", so it was active on two nodes") if running.active_twice_event is not None else ""
-    remedy = _address_remedy(address, nodes) if is_address else _service_remedy(incident, running, agent, nodes)
+    remedy = _address_remedy(address, nodes) if is_address else _service_remedy(data, running, agent, nodes)
     finding = Finding(
         severity="error" if running.active_twice_event is not None or running.is_on_several_nodes else "warning",
         confidence=confidence,
@@ -68,7 +66,7 @@ def _finding(incident: Incident, running: FoundRunning) -> Finding:
         node=running.nodes[0],
         time=utc(running.probes[0].time_us),
         evidence=quotes(
-            incident,
+            data,
             [
                 *running.probes,
                 running.creation_event,
@@ -77,23 +75,21 @@ def _finding(incident: Incident, running: FoundRunning) -> Finding:
             ],
         ),
         remedy=tuple(remedy),
-        verify=(Phrase("After a reboot, before the cluster starts, it must not be running:"), watch(incident)),
+        verify=(Phrase("After a reboot, before the cluster starts, it must not be running:"), watch(data)),
         references=("Pacemaker Explained: services of the cluster must not be started by the system; multiple-active",),
     )
-    blocked = [
-        state.node for state in states_of(incident, running.resource) if state.blocked and state.runs and state.node
-    ]
+    blocked = [state.node for state in states_of(data, running.resource) if state.blocked and state.runs and state.node]
     if len(blocked) > 1:
-        return _as_blocked_finding(incident, finding, running.resource, blocked)
+        return _as_blocked_finding(data, finding, running.resource, blocked)
     return finding
 
 
-def _as_blocked_finding(incident: Incident, finding: Finding, resource: str, nodes: list[str]) -> Finding:
+def _as_blocked_finding(data: ClusterData, finding: Finding, resource: str, nodes: list[str]) -> Finding:
     """Return the finding about a resource that still runs twice, as the cluster was told not to recover from that."""
     return finding._replace(
         title=Phrase(
             "{state} at once, and the cluster leaves it that way (multiple-active=block)",
-            state=running_clause(incident, [resource], nodes),
+            state=running_clause(data, [resource], nodes),
         ),
         cause=Phrase("It was started outside the cluster on {node}.", node=finding.node),
         parts=(
@@ -102,14 +98,14 @@ def _as_blocked_finding(incident: Incident, finding: Finding, resource: str, nod
                 Phrase("The cluster does not manage it while it runs on two nodes. Shared data can be damaged."),
             ),
         ),
-        evidence=(*finding.evidence, *status_line_of(incident, resource, "blocked")),
+        evidence=(*finding.evidence, *status_line_of(data, resource, "blocked")),
         remedy=(
             Phrase(
                 "Stop it on {node} the same way it was started there. This interrupts whatever uses that instance."
                 " Then have the cluster probe it again:",
                 node=finding.node,
             ),
-            reprobe_command(incident, resource),
+            reprobe_command(data, resource),
             *finding.remedy,
         ),
     )
@@ -141,8 +137,8 @@ def _parts(running: FoundRunning, *, is_address: bool) -> Iterator[Part]:
     yield Part(Aspect.MEANING, impact)
 
 
-def _service_remedy(incident: Incident, running: FoundRunning, agent: str | None, nodes: str) -> Iterator[str]:
-    if running.is_on_several_nodes and (commands := check(incident, running.resource)):
+def _service_remedy(data: ClusterData, running: FoundRunning, agent: str | None, nodes: str) -> Iterator[str]:
+    if running.is_on_several_nodes and (commands := check(data, running.resource)):
         yield Phrase(
             "Run the agent's own check on a node where the service has no process. It must report the service as"
             " stopped (an init script exits with 3). If it reports it as running, correct the script:"

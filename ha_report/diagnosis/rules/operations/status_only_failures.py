@@ -5,7 +5,7 @@ Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import failure_timeout_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Source, base_name
@@ -32,14 +32,14 @@ _LINES_SEARCHED_AFTER_START = 400
 
 
 @rule("start-pending", depth=Depth.STATE)
-def start_pending(incident: Incident) -> Iterator[Finding]:
+def start_pending(data: ClusterData) -> Iterator[Finding]:
     """Say that a start has been running for some time, and had not ended when the last status was taken."""
-    for start, length_us in starts_under_way(incident):
+    for start, length_us in starts_under_way(data):
         if length_us < DEFAULT_TIMEOUT:
             continue
         name, node = start.base_resource, start.node or start.writer
         words = {"resource": name, "node": node, "seconds": length_us // SECOND}
-        after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_SEARCHED_AFTER_START)
+        after = data.quotes.around(Source(start.file, start.line), 0, _LINES_SEARCHED_AFTER_START)
         lines = [line for line in after if f"({name})[" in line.text and agent_line_message(line)][-1:]
         messages = [(line, agent_line_message(line)) for line in lines]
         yield Finding(
@@ -55,25 +55,25 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
             resource=name,
             node=node,
             time=utc(start.time_us),
-            evidence=(*quotes(incident, [start]), *status_lines_with_marks(incident, name, "Starting")),
+            evidence=(*quotes(data, [start]), *status_lines_with_marks(data, name, "Starting")),
             remedy=(Phrase("Read the service's own log on {node}.", **words),),
         )
 
 
 @rule("failure-still-listed", topic=Topic.OLD_RECORD)
-def failure_still_listed(incident: Incident) -> Iterator[Finding]:
+def failure_still_listed(data: ClusterData) -> Iterator[Finding]:
     """Say that crm_mon still lists a failure although the resource has long been running again.
 
     The status keeps the last failure of an operation until a clean-up, or until failure-timeout has passed.
     """
     seen: set[tuple[str, str | None]] = set()
-    for stale in stale_failures(incident):
+    for stale in stale_failures(data):
         if (key := (stale.failure.resource, stale.failure.node)) not in seen:
             seen.add(key)
-            yield _finding(incident, stale)
+            yield _finding(data, stale)
 
 
-def _finding(incident: Incident, stale: StaleFailure) -> Finding:
+def _finding(data: ClusterData, stale: StaleFailure) -> Finding:
     failure = stale.failure
     return Finding(
         severity="notice",
@@ -86,15 +86,15 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
         ),
         cause=Phrase.joined(_cause_sentences(stale)),
         parts=(
-            *fact_parts(incident, _restart_facts(incident, stale), Aspect.IMPACT),
-            *_fail_count_parts(incident, failure),
+            *fact_parts(data, _restart_facts(data, stale), Aspect.IMPACT),
+            *_fail_count_parts(data, failure),
         ),
         resource=failure.first.resource,
         node=failure.node,
         time=utc(stale.failed_us),
-        evidence=quotes(incident, [stale.status_line, stale.restart.source if stale.restart else None]),
-        remedy=tuple(_remedy(incident, stale)),
-        verify=(Phrase("The list of failed actions must be empty:"), watch(incident)),
+        evidence=quotes(data, [stale.status_line, stale.restart.source if stale.restart else None]),
+        remedy=tuple(_remedy(data, stale)),
+        verify=(Phrase("The list of failed actions must be empty:"), watch(data)),
         references=("Pacemaker Explained: failure-timeout",),
     )
 
@@ -110,13 +110,13 @@ def _cause_sentences(stale: StaleFailure) -> Iterator[str]:
     )
 
 
-def _restart_facts(incident: Incident, stale: StaleFailure) -> list[Fact]:
-    runs = facts_of_resource(incident, stale.failure.resource, FactKind.RAN) if stale.restart else []
+def _restart_facts(data: ClusterData, stale: StaleFailure) -> list[Fact]:
+    runs = facts_of_resource(data, stale.failure.resource, FactKind.RAN) if stale.restart else []
     return [run for run in runs if run.node == stale.failure.node][-1:]
 
 
-def _fail_count_parts(incident: Incident, failure: Failure) -> Iterator[Part]:
-    for count in incident.fail_counts:
+def _fail_count_parts(data: ClusterData, failure: Failure) -> Iterator[Part]:
+    for count in data.fail_counts:
         if (count.resource, count.node) == (failure.resource, failure.node) and count.threshold:
             words = {"value": count.value, "threshold": count.threshold}
             yield Part(
@@ -126,29 +126,27 @@ def _fail_count_parts(incident: Incident, failure: Failure) -> Iterator[Part]:
             return
 
 
-def _remedy(incident: Incident, stale: StaleFailure) -> Iterator[str]:
+def _remedy(data: ClusterData, stale: StaleFailure) -> Iterator[str]:
     failure = stale.failure
     yield CLEAN_UP
-    yield cleanup(incident, failure.resource, failure.node)
-    if failure_timeout_of(incident, failure.resource) is None:
+    yield cleanup(data, failure.resource, failure.node)
+    if failure_timeout_of(data, failure.resource) is None:
         yield Phrase("Let failures expire automatically:")
-        yield from set_failure_timeout(incident, failure.resource)
+        yield from set_failure_timeout(data, failure.resource)
 
 
 @rule("shown-failed", depth=Depth.STATE)
-def shown_failed(incident: Incident) -> Iterator[Finding]:
+def shown_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that a status shows a resource as FAILED, if nothing shows which operation failed and why.
 
     The list of failed actions at the end of a status has both.  People often leave it out when they copy.  What ran on
     a remote node fails with the connection to it.
     """
-    failed_resources = {failure.resource for failure in failures(incident)}
-    guests = {(failure.resource, failure.node) for failure in failures(incident) if failure.is_remote_connection}
-    failed_resources.update(filter(None, (failed_machine_of(incident, guest, host) for guest, host in guests)))
+    failed_resources = {failure.resource for failure in failures(data)}
+    guests = {(failure.resource, failure.node) for failure in failures(data) if failure.is_remote_connection}
+    failed_resources.update(filter(None, (failed_machine_of(data, guest, host) for guest, host in guests)))
     marked = [
-        state
-        for state in incident.resources
-        if state.failed and not failed_resources & {base_name(state.id), state.node}
+        state for state in data.resources if state.failed and not failed_resources & {base_name(state.id), state.node}
     ]
     unknown = Phrase(
         "The status marks it as FAILED. The failed operation and the agent's reason are in the list of failed actions,"
@@ -156,22 +154,20 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
     )
     for name in dict.fromkeys(base_name(state.id) for state in marked):
         nodes = [state.node for state in marked if base_name(state.id) == name and state.node]
-        holds = [
-            fact for fact in facts_of_resource(incident, name, FactKind.HELD) if fact.lasts and fact.how == "blocked"
-        ]
+        holds = [fact for fact in facts_of_resource(data, name, FactKind.HELD) if fact.lasts and fact.how == "blocked"]
         blocked = [fact.node for fact in holds if fact.node]
         where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
         first_node = nodes[0] if nodes else None
         remedy = [
             Phrase("Get the full status, and read the failed actions at its end:"),
-            watch(incident),
-            *diagnostic_steps(incident, name, first_node, None),
+            watch(data),
+            *diagnostic_steps(data, name, first_node, None),
         ]
         if blocked:
             title = Phrase(
                 "{resource} failed{where} and is blocked; the reason is not in these files", resource=name, where=where
             )
-            remedy += [CLEAN_UP, *(cleanup(incident, name, node) for node in blocked)]
+            remedy += [CLEAN_UP, *(cleanup(data, name, node) for node in blocked)]
         else:
             title = Phrase("{resource} failed{where}; the reason is not in these files", resource=name, where=where)
         yield Finding(
@@ -181,6 +177,6 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
             claim=Claim(facts=tuple(fact.id for fact in holds)),
             resource=name,
             node=first_node,
-            evidence=status_lines_with_marks(incident, name, "FAILED", 'failed="true"'),
+            evidence=status_lines_with_marks(data, name, "FAILED", 'failed="true"'),
             remedy=tuple(remedy),
         )

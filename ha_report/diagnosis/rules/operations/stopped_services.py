@@ -11,7 +11,7 @@ from functools import partial
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.cluster.changes.model import COMMAND, Change
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.ip_addresses import (
     duplicate_addresses,
     is_address,
@@ -60,77 +60,73 @@ _ADDRESS_AGENT_TAG = lazy_compile(r"IP(?:addr2?|v6addr)\(([\w.-]+)\)")
 
 
 @rule("address-removed-outside", general=True)
-def address_removed(incident: Incident) -> Iterator[Finding]:
+def address_removed(data: ClusterData) -> Iterator[Finding]:
     """Say that an administrator or a program outside the cluster removed an address.
 
     The recurring monitor returns 7 (not running), and the cluster had not stopped the resource before.
     """
     for failures in related_failures(
-        incident, lambda failure: monitor_found_stopped(failure) and _is_address(incident, failure)
+        data, lambda failure: monitor_found_stopped(failure) and _is_address(data, failure)
     ):
-        if not _was_stopped_by_cluster(incident, failures[0]) and start_without_nic(incident, failures[0]) is None:
-            conclusion = _with_removal_by_hand(incident, failures, _address_conclusion(incident, failures))
-            yield finding_from(incident, failures, conclusion)
+        if not _was_stopped_by_cluster(data, failures[0]) and start_without_nic(data, failures[0]) is None:
+            conclusion = _with_removal_by_hand(data, failures, _address_conclusion(data, failures))
+            yield finding_from(data, failures, conclusion)
 
 
 @rule("service-died")
-def service_died(incident: Incident) -> Iterator[Finding]:
+def service_died(data: ClusterData) -> Iterator[Finding]:
     """Say that a service that the cluster had started is no longer running: it was killed, crashed, or stopped by hand."""
     for failures in related_failures(
-        incident, lambda failure: monitor_found_stopped(failure) and not _is_address(incident, failure)
+        data, lambda failure: monitor_found_stopped(failure) and not _is_address(data, failure)
     ):
         first = failures[0]
-        if not (first.is_remote_connection or first.is_fence_device or _was_stopped_by_cluster(incident, first)):
-            yield from findings_on(incident, failures, partial(_service_conclusion, incident))
+        if not (first.is_remote_connection or first.is_fence_device or _was_stopped_by_cluster(data, first)):
+            yield from findings_on(data, failures, partial(_service_conclusion, data))
 
 
-def _is_address(incident: Incident, failure: Failure) -> bool:
+def _is_address(data: ClusterData, failure: Failure) -> bool:
     """Say whether a resource is an IP address; without a configuration, its agent's informational lines show that."""
     return is_address(failure) or (
-        failure.agent is None and _has_address_agent_logged(incident, failure.resource, failure.node)
+        failure.agent is None and _has_address_agent_logged(data, failure.resource, failure.node)
     )
 
 
-@per_incident
-def _has_address_agent_logged(incident: Incident, resource: str, node: str | None) -> bool:
-    first = failures_at(incident, resource, node)[:1]
-    lines = (line for failure in first for line in system_lines(incident, node, failure.time_us, _ADDRESS_AGENT_TAG))
+@per_cluster
+def _has_address_agent_logged(data: ClusterData, resource: str, node: str | None) -> bool:
+    first = failures_at(data, resource, node)[:1]
+    lines = (line for failure in first for line in system_lines(data, node, failure.time_us, _ADDRESS_AGENT_TAG))
     return any(resource in _ADDRESS_AGENT_TAG.findall(line.text) for line in lines)
 
 
-def _was_stopped_by_cluster(incident: Incident, failure: Failure) -> bool:
+def _was_stopped_by_cluster(data: ClusterData, failure: Failure) -> bool:
     """Say whether the cluster's last action on the resource there was a successful stop."""
     operations = ("start", "stop", "promote", "migrate_from")
-    last = next((event for event in results_before(incident, failure) if event.operation in operations), None)
+    last = next((event for event in results_before(data, failure) if event.operation in operations), None)
     return last is not None and last.operation == "stop" and last.rc == OcfRc.OK
 
 
-def _last_good_result(incident: Incident, failure: Failure) -> Event | None:
+def _last_good_result(data: ClusterData, failure: Failure) -> Event | None:
     """Return the resource's last successful start, monitor or promote before the failure."""
     operations = ("start", "monitor", "promote")
     return next(
-        (
-            event
-            for event in results_before(incident, failure)
-            if event.rc == OcfRc.OK and event.operation in operations
-        ),
+        (event for event in results_before(data, failure) if event.rc == OcfRc.OK and event.operation in operations),
         None,
     )
 
 
-def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
+def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
     first = failures[0]
-    address = (parameters_at(incident, first.resource, first.time_us) or {}).get("ip")
-    last, lines = _last_good_result(incident, first), system_lines(incident, first.node, first.time_us, _NETWORK)[:3]
+    address = (parameters_at(data, first.resource, first.time_us) or {}).get("ip")
+    last, lines = _last_good_result(data, first), system_lines(data, first.node, first.time_us, _NETWORK)[:3]
     is_address_shared = any(
-        resource.id == first.resource for resources in duplicate_addresses(incident).values() for resource in resources
+        resource.id == first.resource for resources in duplicate_addresses(data).values() for resource in resources
     )
     node = listed(failure.node or Phrase("its node") for failure in failures)
     removed = Phrase(
         "The cluster had started it and did not stop it. An administrator or another program on {node} removed it.",
         node=node,
     )
-    doubts = [*_alternative_explanations(incident, first, address, node)]
+    doubts = [*_alternative_explanations(data, first, address, node)]
     quotations = [Phrase("At that time the log says: {line}.", line=without_header(line)) for line in lines[:1]]
     subject = Phrase("the address {address}", address=address) if address else Phrase("its address")
     return Finding(
@@ -142,7 +138,7 @@ def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
             address=subject,
         ),
         cause=Phrase.joined([removed, *doubts, *quotations]),
-        evidence=(*quotes(incident, [last, preceding_address_stop(incident, first)]), *lines),
+        evidence=(*quotes(data, [last, preceding_address_stop(data, first)]), *lines),
         remedy=(
             Phrase(
                 "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
@@ -151,7 +147,7 @@ def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
                 node=node,
             ),
             networking.KEEP_SECONDARIES,
-            *cleanup_steps(incident, failures),
+            *cleanup_steps(data, failures),
         ),
         verify=(
             Phrase("On the node that runs {resource}, this must show the address:", resource=first.resource),
@@ -161,27 +157,27 @@ def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     )
 
 
-def _with_removal_by_hand(incident: Incident, failures: list[Failure], conclusion: Finding) -> Finding:
+def _with_removal_by_hand(data: ClusterData, failures: list[Failure], conclusion: Finding) -> Finding:
     """Replace the search for what removed an address with the command that did, if each failure follows one."""
-    commands = [command for failure in failures if (command := _removal_command(incident, failure))]
+    commands = [command for failure in failures if (command := _removal_command(data, failure))]
     if len(commands) < len(failures):
         return conclusion
     return conclusion._replace(
         cause=Phrase("The cluster had started it and did not stop it."),
-        parts=(triggering_change_part(incident, commands[0]),),
-        remedy=(*_manual_stop_steps(incident, failures), *cleanup_steps(incident, failures)),
+        parts=(triggering_change_part(data, commands[0]),),
+        remedy=(*_manual_stop_steps(data, failures), *cleanup_steps(data, failures)),
     )
 
 
-def _removal_command(incident: Incident, failure: Failure) -> Change | None:
-    address = (parameters_at(incident, failure.resource, failure.time_us) or {}).get("ip")
-    for change in _commands_during(incident, from_failures.trouble_of_failure(incident, failure)):
+def _removal_command(data: ClusterData, failure: Failure) -> Change | None:
+    address = (parameters_at(data, failure.resource, failure.time_us) or {}).get("ip")
+    for change in _commands_during(data, from_failures.trouble_of_failure(data, failure)):
         if (removal := _ADDRESS_REMOVAL.match(change.command_text)) and removal["address"] == address:
             return change
     return None
 
 
-def _alternative_explanations(incident: Incident, failure: Failure, address: str | None, node: str) -> Iterator[str]:
+def _alternative_explanations(data: ClusterData, failure: Failure, address: str | None, node: str) -> Iterator[str]:
     """Yield why a monitor may have missed an address that nobody removed."""
     if canonical := canonical_form(address):
         yield Phrase(
@@ -194,26 +190,26 @@ def _alternative_explanations(incident: Incident, failure: Failure, address: str
         yield Phrase(  # monitor_addr6() in heartbeat/IPv6addr.c
             "Or the address is still there: the IPv6addr agent pings it, and gives up if there is no immediate reply."
         )
-    attempt = attempt_of(incident, failure)
+    attempt = attempt_of(data, failure)
     if attempt.kind == "no-interface" and attempt.nic:
         yield Phrase("{node} no longer has the interface {nic}.", node=node, nic=attempt.nic)
-    if stopped := preceding_address_stop(incident, failure):
+    if stopped := preceding_address_stop(data, failure):
         yield Phrase(
             "Just before, the cluster stopped {other} there. This address may have been removed together with that one.",
             other=stopped.resource,
         )
 
 
-def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
+def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
     first = failures[0]
-    trouble = from_failures.trouble_of_failure(incident, first)
-    last, nearby = _last_good_result(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
+    trouble = from_failures.trouble_of_failure(data, first)
+    last, nearby = _last_good_result(data, first), system_lines(data, first.node, first.time_us, _KILLED)
     service_lines = [
         line for line in nearby if any(name in line.text.partition(": ")[2].lower() for name in trouble.speakers)
     ]
     lines = (service_lines or [line for line in nearby if _OUT_OF_MEMORY.search(line.text)])[:3]
-    request = shutdown_request_line(incident, trouble)
-    command = _stop_command(incident, trouble)
+    request = shutdown_request_line(data, trouble)
+    command = _stop_command(data, trouble)
     termination = _termination_clause(lines)
     if not termination and (request or command):
         termination = _STOPPED_EXTERNALLY
@@ -229,11 +225,11 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     if lines:
         log_note = Phrase("At that time the log says: {line}.", line=without_header(lines[0]))
     if command:
-        steps = _manual_stop_steps(incident, failures)
+        steps = _manual_stop_steps(data, failures)
     elif was_stopped:
-        steps = _find_requester_steps(incident, failures)
+        steps = _find_requester_steps(data, failures)
     else:
-        steps = _find_cause_steps(incident, failures)
+        steps = _find_cause_steps(data, failures)
     title = Phrase("it was no longer running")
     if termination:
         title += Phrase(", {how}", how=termination)
@@ -247,29 +243,29 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
                 log_note,
             ]
         ),
-        parts=(quotation_part(incident, trouble, request),) if request else (),
-        evidence=(*quotes(incident, [last]), *lines),
+        parts=(quotation_part(data, trouble, request),) if request else (),
+        evidence=(*quotes(data, [last]), *lines),
         remedy=(
             *steps,
-            *steps_for_data(incident, first),
-            *cleanup_steps(incident, failures),
+            *steps_for_data(data, first),
+            *cleanup_steps(data, failures),
         ),
         references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
     )
 
 
-def _commands_during(incident: Incident, trouble: Trouble) -> list[Change]:
+def _commands_during(data: ClusterData, trouble: Trouble) -> list[Change]:
     """Return the commands that were run on the node of a trouble in its period."""
     if trouble.period is None:
         return []
-    changes = changes_of(incident)
+    changes = changes_of(data)
     first, last = (bisect_left(changes, time_us, key=lambda change: change.time_us) for time_us in trouble.period)
     return [change for change in changes[first:last] if change.kind == COMMAND and change.node == trouble.node]
 
 
-def _stop_command(incident: Incident, trouble: Trouble) -> Change | None:
+def _stop_command(data: ClusterData, trouble: Trouble) -> Change | None:
     """Return the command that somebody ran to stop the service shortly before the monitor failed."""
-    for change in _commands_during(incident, trouble):
+    for change in _commands_during(data, trouble):
         command = change.command_text
         if (
             not command.startswith(("crm", "pcs"))
@@ -280,32 +276,32 @@ def _stop_command(incident: Incident, trouble: Trouble) -> Change | None:
     return None
 
 
-def _find_cause_steps(incident: Incident, failures: list[Failure]) -> Iterator[str]:
+def _find_cause_steps(data: ClusterData, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
-    if has_log(incident, first.node, first.time_us, *SYSTEM_LOGS):
-        yield from diagnostic_steps(incident, first.resource, first.node, first.time_us)
+    if has_log(data, first.node, first.time_us, *SYSTEM_LOGS):
+        yield from diagnostic_steps(data, first.resource, first.node, first.time_us)
         return
     yield Phrase(
         "Read the service's own log on {node}, and the kernel log:",
         node=listed(failure.node or Phrase("its node") for failure in failures),
     )
-    yield journal(incident, first.time_us, words=("oom", "segfault", first.resource))
+    yield journal(data, first.time_us, words=("oom", "segfault", first.resource))
 
 
-def _manual_stop_steps(_incident: Incident, failures: list[Failure]) -> Iterator[str]:
+def _manual_stop_steps(_data: ClusterData, failures: list[Failure]) -> Iterator[str]:
     yield Phrase(
         "Stop and start {resource} only through the cluster, or put it into maintenance first.",
         resource=failures[0].resource,
     )
 
 
-def _find_requester_steps(incident: Incident, failures: list[Failure]) -> Iterator[str]:
+def _find_requester_steps(data: ClusterData, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
     yield Phrase(
         "Find out who stopped it on {node}: an administrator, a package upgrade or a configuration tool:",
         node=first.node or Phrase("its node"),
     )
-    yield journal(incident, first.time_us, words=("sudo", "session", "systemctl", "reloading", "starting", "stopping"))
+    yield journal(data, first.time_us, words=("sudo", "session", "systemctl", "reloading", "starting", "stopping"))
 
 
 _STOPPED_BY_SYSTEMD = Phrase("stopped by systemd")

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.cluster.changes.earlier_settings import resource_at
-from ha_report.cluster.cluster_data import Incident, per_incident
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes, results_of
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
@@ -44,61 +44,61 @@ _SHORTEST_ADVISED_S = 60
 
 
 @rule("operation-timeout")
-def operation_timeout(incident: Incident) -> Iterator[Finding]:
+def operation_timeout(data: ClusterData) -> Iterator[Finding]:
     """Say that an operation did not finish within its timeout.
 
     Either the agent hung, or the host was slow, or the timeout is too short.  The agent's last messages, and other lines of
     the same half minute, can show which.
     """
     past_failures = {
-        stale.failure for stale in stale_failures(incident) if stale.is_only_in_status
+        stale.failure for stale in stale_failures(data) if stale.is_only_in_status
     }  # for failure-still-listed
-    for failures in related_failures(incident, lambda failure: _is_timeout(failure) and failure not in past_failures):
-        yield from findings_on(incident, failures, partial(_conclusion, incident))
+    for failures in related_failures(data, lambda failure: _is_timeout(failure) and failure not in past_failures):
+        yield from findings_on(data, failures, partial(_conclusion, data))
 
 
 def _is_timeout(failure: Failure) -> bool:
     return failure.timed_out and not failure.is_fence_device and not failure.is_remote_connection
 
 
-def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
+def _conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
     first = failures[0]
-    limit, source = _timeout_ms(incident, first, first.time_us)
-    present_limit, _ = _timeout_ms(incident, first, None)
+    limit, source = _timeout_ms(data, first, first.time_us)
+    present_limit, _ = _timeout_ms(data, first, None)
     is_raised = bool(limit and present_limit and present_limit > limit)
     after_limit = Phrase(" after {seconds} s", seconds=f"{limit / 1000:.10g}") if limit else ""
-    reason = reported_reason(incident, first)
-    trouble = from_failures.trouble_of_failure(incident, first)
-    is_hung = is_stuck(incident, trouble)
-    load_events = [] if is_hung else logged_for_run(incident, first, "load-high")
-    load = () if is_hung else (*_overload_lines(incident, failures), *quotes(incident, load_events[:2]))
-    progress = None if is_hung else last_progress(incident, trouble)
-    sources = () if reason or has_given_up(incident, trouble) else sources_of(first)[:1]
+    reason = reported_reason(data, first)
+    trouble = from_failures.trouble_of_failure(data, first)
+    is_hung = is_stuck(data, trouble)
+    load_events = [] if is_hung else logged_for_run(data, first, "load-high")
+    load = () if is_hung else (*_overload_lines(data, failures), *quotes(data, load_events[:2]))
+    progress = None if is_hung else last_progress(data, trouble)
+    sources = () if reason or has_given_up(data, trouble) else sources_of(first)[:1]
     agent_lines = [
-        line for line_source in sources for line in agent_lines_before_result(incident, first.resource, line_source)
+        line for line_source in sources for line in agent_lines_before_result(data, first.resource, line_source)
     ][-2:]
-    has_clue = bool(reason or load_events or leads_of(incident, trouble))
+    has_clue = bool(reason or load_events or leads_of(data, trouble))
     progress_note = Phrase("The service was still busy: {words}.", words=progress.words) if progress else ""
     work_reports = set(filter(reports_progress, map(agent_line_message, agent_lines)))
     is_working = len(work_reports) > 1 and not is_hung  # so its lines do show why it took long
-    advised_s = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
-    timeout_steps = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), advised_s)
+    advised_s = max(2 * _longest_s(data, failures, limit), _SHORTEST_ADVISED_S)
+    timeout_steps = set_timeout(data, first.resource, first.operation, _interval_s(data, first), advised_s)
     last_messages = _last_messages_sentence(agent_lines) if agent_lines or not has_clue else ""
     parts = []
     if load:
         parts.append(Part(Aspect.OPEN, Phrase("The host was under load at that time."), load))
-    parts += simultaneous_failure_parts(incident, first)
+    parts += simultaneous_failure_parts(data, first)
     remedy: list[str] = []
     if not is_working:
-        remedy += diagnostic_steps(incident, first.resource, first.node, first.time_us)
+        remedy += diagnostic_steps(data, first.resource, first.node, first.time_us)
     if not (is_hung or is_raised):
         remedy += timeout_steps
-    remedy += cleanup_steps(incident, failures)
+    remedy += cleanup_steps(data, failures)
     verify: tuple[str, ...] = ()
     if not is_hung:
         verify = (
             Phrase("Its run time (exec-time) must stay well below the timeout:"),
-            watch_operations(incident),
+            watch_operations(data),
         )
     return Finding(
         confidence=CAUSE_UNKNOWN,
@@ -107,7 +107,7 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         parts=tuple(parts),
         claim=Claim(depth=Depth.CAUSE if has_clue or agent_lines else Depth.FAILURE),
         evidence=(
-            *quotes(incident, [*_executor_lines(incident, first), source, progress.source if progress else None]),
+            *quotes(data, [*_executor_lines(data, first), source, progress.source if progress else None]),
             *agent_lines,
         ),
         remedy=tuple(remedy),
@@ -116,8 +116,8 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     )
 
 
-def _overload_lines(incident: Incident, failures: list[Failure]) -> list[Evidence]:
-    return [line for failure in failures for line in system_lines(incident, failure.node, failure.time_us, _LOAD)][:2]
+def _overload_lines(data: ClusterData, failures: list[Failure]) -> list[Evidence]:
+    return [line for failure in failures for line in system_lines(data, failure.node, failure.time_us, _LOAD)][:2]
 
 
 def _last_messages_sentence(agent_lines: list[Evidence]) -> Phrase:
@@ -128,40 +128,40 @@ def _last_messages_sentence(agent_lines: list[Evidence]) -> Phrase:
     return Phrase("The agent's last messages: {messages}.", messages=messages)
 
 
-def _timeout_ms(incident: Incident, failure: Failure, time_us: int | None) -> tuple[int | None, Source | None]:
+def _timeout_ms(data: ClusterData, failure: Failure, time_us: int | None) -> tuple[int | None, Source | None]:
     """Return the timeout at a time (None: now) by the configuration or the log, and the line that configures it."""
-    resource = resource_at(incident, failure.resource, time_us)
+    resource = resource_at(data, failure.resource, time_us)
     operations = resource.operations if resource else ()
     named = [operation for operation in operations if operation.name == failure.operation]
     matching = [operation for operation in named if operation.interval_ms == failure.first.interval_ms] or named
     if matching and matching[0].timeout_ms is not None:
         return matching[0].timeout_ms, matching[0].source
-    texts = [failure.reason, *(event.text for event in _executor_lines(incident, failure))]
-    texts += [incident.quotes.evidence(Source(*source)).text for source in failure.first.sources[:4]]
+    texts = [failure.reason, *(event.text for event in _executor_lines(data, failure))]
+    texts += [data.quotes.evidence(Source(*source)).text for source in failure.first.sources[:4]]
     return next(filter(None, map(timeout_ms_in, texts)), None), None
 
 
-def _longest_s(incident: Incident, failures: list[Failure], limit_ms: int | None) -> int:
+def _longest_s(data: ClusterData, failures: list[Failure], limit_ms: int | None) -> int:
     """Return the longest timeout or duration of the operation in seconds, so that the advised timeout is not shorter."""
     sources = [Source(*source) for failure in failures for run in failure.operations[:3] for source in run.sources[:4]]
     # crm_mon of Pacemaker 1.1 has the duration on the next line.
-    texts = [line.text for line_source in sources for line in incident.quotes.around(line_source, 0, 1)]
+    texts = [line.text for line_source in sources for line in data.quotes.around(line_source, 0, 1)]
     matches = [match for text in texts if (match := _EXEC_TIME.search(text))]
     return max([limit_ms or 20_000, *(int(match[1] or match[2]) for match in matches)]) // 1000
 
 
-def _interval_s(incident: Incident, failure: Failure) -> int | None:
+def _interval_s(data: ClusterData, failure: Failure) -> int | None:
     """Return the interval of the operation by its result or the executor's line; None if neither has it."""
-    for interval_ms in (failure.first.interval_ms, *(line.interval_ms for line in _executor_lines(incident, failure))):
+    for interval_ms in (failure.first.interval_ms, *(line.interval_ms for line in _executor_lines(data, failure))):
         if interval_ms is not None:
             return interval_ms // 1000
     return None if failure.operation == "monitor" else 0
 
 
-def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
+def _executor_lines(data: ClusterData, failure: Failure) -> list[Event]:
     """Return the executor's own line about the timeout."""
-    timeout_events = timeout_events_of(incident, failure)
-    by_line = _writers_by_line(incident, failure.resource)  # the host name can differ from the node name
+    timeout_events = timeout_events_of(data, failure)
+    by_line = _writers_by_line(data, failure.resource)  # the host name can differ from the node name
     writers = {failure.node, *(by_line[source] for source in failure.sources if source in by_line)}
     lines = [event for event in timeout_events if event.writer in writers and event.resource == failure.first.resource][
         :2
@@ -170,7 +170,7 @@ def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
     return sorted(lines, key=lambda event: timeout_ms_in(event.text) is None)[:1]
 
 
-@per_incident
-def _writers_by_line(incident: Incident, resource: str) -> dict[Source, str | None]:
-    results = (event for event in results_of(incident, resource) if event.text.lstrip().startswith("Result of"))
+@per_cluster
+def _writers_by_line(data: ClusterData, resource: str) -> dict[Source, str | None]:
+    results = (event for event in results_of(data, resource) if event.text.lstrip().startswith("Result of"))
     return {Source(event.file, event.line): event.writer for event in results}

@@ -5,7 +5,7 @@ Sources: the DRBD User's Guide, "Connection states" and "Manual split brain reco
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.drbd_status import (
@@ -37,25 +37,25 @@ _CHECK_AGAIN = Phrase(
 
 
 @rule("drbd-disconnected")
-def drbd_disconnected(incident: Incident) -> Iterator[Finding]:
+def drbd_disconnected(data: ClusterData) -> Iterator[Finding]:
     """Say that a node dropped the connection of a DRBD device, most likely after a split brain, and whose data is current."""
-    for device, statuses in drbd_statuses(incident).items():
+    for device, statuses in drbd_statuses(data).items():
         if any(row.state == STANDALONE for status in statuses for row in status.connections):
-            yield _finding(incident, device, statuses)
+            yield _finding(data, device, statuses)
 
 
-def _finding(incident: Incident, device: str, statuses: list[DrbdStatus]) -> Finding:
+def _finding(data: ClusterData, device: str, statuses: list[DrbdStatus]) -> Finding:
     show_state = show_drbd(device)
-    failed = failures_caused_by_disconnection(incident)
-    detected = events_of(incident, "drbd-split-brain")[-1:]
+    failed = failures_caused_by_disconnection(data)
+    detected = events_of(data, "drbd-split-brain")[-1:]
     name = failed[0].resource if failed else None
-    steps = list(steps_to_reconnect(incident, device))
+    steps = list(steps_to_reconnect(data, device))
     if failed:
-        steps += cleanup_steps(incident, failed)
-    if _may_status_be_outdated(incident, statuses):
+        steps += cleanup_steps(data, failed)
+    if _may_status_be_outdated(data, statuses):
         steps = [_CHECK_AGAIN, show_state]
-    if fencing_is_off(incident):
-        steps += turn_on_fencing(incident)
+    if fencing_is_off(data):
+        steps += turn_on_fencing(data)
     if detected:
         title = Phrase("{device} is not replicated: DRBD had a split brain and dropped the connection", device=device)
     else:
@@ -71,29 +71,27 @@ def _finding(incident: Incident, device: str, statuses: list[DrbdStatus]) -> Fin
         ),
         resource=name,
         evidence=merge_evidence(
-            quotes(
-                incident, [row.source for status in statuses for row in status.connections if not is_connected(row)]
-            ),
-            quotes(incident, detected),
-            quotes(incident, [sources_of(failure)[0] for failure in failed]),
+            quotes(data, [row.source for status in statuses for row in status.connections if not is_connected(row)]),
+            quotes(data, detected),
+            quotes(data, [sources_of(failure)[0] for failure in failed]),
         ),
         remedy=tuple(steps),
-        verify=(Phrase("All nodes must be connected, and all disks UpToDate:"), show_state, watch(incident)),
+        verify=(Phrase("All nodes must be connected, and all disks UpToDate:"), show_state, watch(data)),
         references=("DRBD User's Guide: manual split brain recovery",),
     )
 
 
-def _may_status_be_outdated(incident: Incident, statuses: list[DrbdStatus]) -> bool:
+def _may_status_be_outdated(data: ClusterData, statuses: list[DrbdStatus]) -> bool:
     """Say whether DRBD has recovered from its failures, and its undated status may be from before that.
 
     A status in a bundle is newer than the logs of that bundle.
     """
-    failed = [failure for failure in failures(incident) if failure.agent_type == "drbd"]
-    if not failed or end_of_failures(incident, failed) is None:
+    failed = [failure for failure in failures(data) if failure.agent_type == "drbd"]
+    if not failed or end_of_failures(data, failed) is None:
         return False
     files = [status.source.file for status in statuses]
-    files += [run.source.file for run in run_intervals_of(incident, failed[0].resource)[-1:]]
-    return not all(file in incident.gathered for file in files)
+    files += [run.source.file for run in run_intervals_of(data, failed[0].resource)[-1:]]
+    return not all(file in data.gathered for file in files)
 
 
 def _parts(statuses: list[DrbdStatus], *, reported_not_installed: bool) -> Iterator[Part]:

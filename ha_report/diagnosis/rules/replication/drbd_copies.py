@@ -5,7 +5,7 @@ Sources: user/v9/drbdsetup.c of drbd-utils; drbd/drbd_state.c of DRBD 9.
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import DrbdConnection
@@ -40,17 +40,17 @@ _SUSPENSIONS = {
 
 
 @rule("drbd-out-of-sync")
-def drbd_out_of_sync(incident: Incident) -> Iterator[Finding]:
+def drbd_out_of_sync(data: ClusterData) -> Iterator[Finding]:
     """Say that a node's copy of a DRBD resource is not up to date, so that it cannot replace the current one."""
-    standalone = {connection.device for _, connection in drbd_connections(incident) if connection.state == STANDALONE}
-    copies = (copy for copy in stale_copies(incident) if copy.device not in standalone)
+    standalone = {connection.device for _, connection in drbd_connections(data) if connection.state == STANDALONE}
+    copies = (copy for copy in stale_copies(data) if copy.device not in standalone)
     for reports in grouped(copies, lambda copy: copy.device).values():
         named = [copy for copy in reports if copy.node] or reports  # DRBD 8 does not name its peer
         for node_copies in grouped(named, lambda copy: copy.node).values():
-            yield _stale_finding(incident, max(node_copies, key=lambda copy: copy.synced_percent or 0))
+            yield _stale_finding(data, max(node_copies, key=lambda copy: copy.synced_percent or 0))
 
 
-def _stale_finding(incident: Incident, copy: DrbdCopy) -> Finding:
+def _stale_finding(data: ClusterData, copy: DrbdCopy) -> Finding:
     words = {"device": copy.device, "node": copy.node or Phrase("one node"), "disk": copy.disk}
     meaning = Phrase("That node cannot take over if the up-to-date copy is lost.")
     finding = Finding(
@@ -59,7 +59,7 @@ def _stale_finding(incident: Incident, copy: DrbdCopy) -> Finding:
         title=Phrase("DRBD's copy of {device} on {node} is {disk}", **words),
         parts=(Part(Aspect.MEANING, meaning),),
         node=copy.node,
-        evidence=quotes(incident, [copy.source]),
+        evidence=quotes(data, [copy.source]),
         remedy=(
             Phrase("Keep the up-to-date node running, and do not force a promotion. Check the connections:"),
             storage.DRBD_CONNECTIONS,
@@ -76,9 +76,9 @@ def _stale_finding(incident: Incident, copy: DrbdCopy) -> Finding:
 
 
 @rule("drbd-no-quorum")
-def drbd_no_quorum(incident: Incident) -> Iterator[Finding]:
+def drbd_no_quorum(data: ClusterData) -> Iterator[Finding]:
     """Say that DRBD has lost its own quorum on a node, and which peers the node cannot reach."""
-    inquorate = ((node, connection) for node, connection in drbd_connections(incident) if not connection.has_quorum)
+    inquorate = ((node, connection) for node, connection in drbd_connections(data) if not connection.has_quorum)
     for (node, device), sides in grouped(inquorate, lambda side: (side[0], side[1].device)).items():
         connections = [connection for _, connection in sides]
         disconnected = [connection for connection in connections if connection.state != "Connected"]
@@ -86,13 +86,11 @@ def drbd_no_quorum(incident: Incident) -> Iterator[Finding]:
         yield _quorum_finding(node, device)._replace(
             severity="error" if connections[0].role == "Primary" else "warning",
             cause=Phrase("It is not connected to {peers}.", peers=peers) if peers else "",
-            evidence=quotes(
-                incident, [connections[0].disk_source, *(connection.source for connection in disconnected)]
-            ),
+            evidence=quotes(data, [connections[0].disk_source, *(connection.source for connection in disconnected)]),
         )
-    for loss, regain in quorum_losses(incident):
+    for loss, regain in quorum_losses(data):
         finding = _quorum_finding(loss.writer, loss.reason)._replace(
-            time=utc(loss.time_us), evidence=quotes(incident, [loss, regain])
+            time=utc(loss.time_us), evidence=quotes(data, [loss, regain])
         )
         if regain is None:
             yield finding
@@ -114,26 +112,26 @@ def _quorum_finding(node: str | None, device: str | None) -> Finding:
 
 
 @rule("drbd-unhealthy", depth=Depth.FAILURE)
-def drbd_unhealthy(incident: Incident) -> Iterator[Finding]:
+def drbd_unhealthy(data: ClusterData) -> Iterator[Finding]:
     """Say that DRBD has frozen all I/O, is not connected to a peer, or is in another state that is not healthy."""
-    for device, statuses in drbd_statuses(incident).items():
+    for device, statuses in drbd_statuses(data).items():
         for status in statuses:
             if status.own.suspended and status.own.has_quorum:
                 yield _suspension_finding(status.node, device, status.own.suspended)._replace(
                     severity="error" if status.own.role == "Primary" else "warning",
-                    evidence=quotes(incident, [status.source]),
+                    evidence=quotes(data, [status.source]),
                 )
-    for event in logged_suspensions(incident):
+    for event in logged_suspensions(data):
         if event.reason and event.value and event.value != "quorum":
             finding = _suspension_finding(event.writer, event.reason, event.value)
-            yield finding._replace(time=utc(event.time_us), evidence=quotes(incident, [event]))
-    stale = {copy.device for copy in stale_copies(incident)}
-    for device, ends in grouped(unhealthy_connections(incident), lambda end: end[1].device).items():
+            yield finding._replace(time=utc(event.time_us), evidence=quotes(data, [event]))
+    stale = {copy.device for copy in stale_copies(data)}
+    for device, ends in grouped(unhealthy_connections(data), lambda end: end[1].device).items():
         has_own_rule = any(row.state == STANDALONE or not row.has_quorum for _, row in ends)
         untold = [(node, row) for node, row in ends if not (is_connected(row) and device in stale)]
         if untold and not has_own_rule:
             untold.sort(key=lambda end: end[1].role != "Primary")
-            yield _connection_finding(*untold[0])._replace(evidence=quotes(incident, [row.source for _, row in untold]))
+            yield _connection_finding(*untold[0])._replace(evidence=quotes(data, [row.source for _, row in untold]))
 
 
 def _suspension_finding(node: str | None, device: str, reasons: str) -> Finding:

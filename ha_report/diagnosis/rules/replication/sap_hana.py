@@ -2,19 +2,19 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.service_names import has_hana
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.results.finding import Finding
 
 
 @rule("hana-replication")
-def hana_replication(incident: Incident) -> Iterator[Finding]:
+def hana_replication(data: ClusterData) -> Iterator[Finding]:
     """Say that a HANA secondary is out of sync and cannot take over, or that a former primary has to be registered.
 
     The agent starts or promotes a database only if the replication shows which one has the latest data.
     """
-    if has_hana(incident):
+    if has_hana(data):
         from ha_report.diagnosis.findings.hana_states import hana_findings  # noqa: PLC0415 - only for HANA
 
-        yield from hana_findings(incident)
+        yield from hana_findings(data)

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator, Sequence
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import VersionFacts
@@ -27,24 +27,24 @@ from ha_report.numerals import whole_number
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.translation import Phrase
 
-BugDetector = Callable[[Incident], tuple[Evidence, ...]]
+BugDetector = Callable[[ClusterData], tuple[Evidence, ...]]
 
 _WEEK_MS = 7 * 24 * 3600 * 1000
 _MAX_QUOTED = 2  # lines of a kind
 
 
 @rule("known-issue", topic=Topic.KNOWN_BUG, depth=Depth.ADVICE)
-def known_issue(incident: Incident) -> Iterator[Finding]:
+def known_issue(data: ClusterData) -> Iterator[Finding]:
     """Name the known bugs of the versions in the cluster, and the releases that fix them.
 
     A bug with its symptom in the logs has its own finding. Security flaws, and bugs that leave no trace, are listed together
     for each version.
     """
-    for (program, version), source in _versions(incident).items():
+    for (program, version), source in _versions(data).items():
         undetected = []
         for issue in issues_of(program, version):
             detector = DETECTORS.get(issue.id)
-            proof = detector(incident) if detector else ()
+            proof = detector(data) if detector else ()
             if proof:
                 yield _detected_bug_finding(issue, version, (*proof, *source))
             elif issue.cve or not detector:
@@ -61,18 +61,18 @@ def issue_sentence(issue: KnownIssue, version: str) -> Phrase:
     return Phrase("{what} ({fixed}).", **words)
 
 
-def _versions(incident: Incident) -> dict[tuple[str, str], tuple[Evidence, ...]]:
+def _versions(data: ClusterData) -> dict[tuple[str, str], tuple[Evidence, ...]]:
     """Return the versions of all programs that have known issues, with the line that shows each, if there is one."""
     programs = {issue.program for issue in base.known_issues()}
     versions: dict[tuple[str, str], tuple[Evidence, ...]] = {}
-    for file in incident.facts:
+    for file in data.facts:
         packages = file.facts.packages if isinstance(file.facts, VersionFacts) else {}
         for package, (version, source) in sorted(packages.items()):
             key = program_of(package), version.rpartition(":")[2]  # without Debian's epoch
             if key[0] in programs and key not in versions:
-                versions[key] = quotes(incident, [source])
+                versions[key] = quotes(data, [source])
     installed = {program for program, _ in versions}
-    reported = incident.cluster.versions.items()
+    reported = data.cluster.versions.items()
     return versions | {(name, version): () for name, version in reported if name in programs - installed}
 
 
@@ -185,10 +185,8 @@ def _event_detector(pattern: str, *kinds: str) -> BugDetector:
     """Return a detector for events of these kinds whose text matches `pattern`."""
     regex = lazy_compile(pattern)
 
-    def search(incident: Incident) -> tuple[Evidence, ...]:
-        return quotes(
-            incident, [event for event in events_of(incident, *kinds) if regex.search(event.text)][:_MAX_QUOTED]
-        )
+    def search(data: ClusterData) -> tuple[Evidence, ...]:
+        return quotes(data, [event for event in events_of(data, *kinds) if regex.search(event.text)][:_MAX_QUOTED])
 
     return search
 
@@ -202,43 +200,43 @@ def _agent_message_detector(pattern: str, applies: Callable[[Failure], bool] = l
     """Return a detector for failed operations with an agent message that matches `pattern`."""
     regex = lazy_compile(pattern)
 
-    def search(incident: Incident) -> tuple[Evidence, ...]:
-        for failure in filter(applies, failures(incident)):
-            messages = [event for event in lines_of_agent(incident, failure) if regex.search(agent_message(event))]
+    def search(data: ClusterData) -> tuple[Evidence, ...]:
+        for failure in filter(applies, failures(data)):
+            messages = [event for event in lines_of_agent(data, failure) if regex.search(agent_message(event))]
             if messages or regex.search(failure.reason):
-                return (*quotes(incident, messages[:_MAX_QUOTED]), *result_lines(incident, failure))
+                return (*quotes(data, messages[:_MAX_QUOTED]), *result_lines(data, failure))
         return ()
 
     return search
 
 
-def _detect_address_not_found(incident: Incident) -> tuple[Evidence, ...]:
+def _detect_address_not_found(data: ClusterData) -> tuple[Evidence, ...]:
     """Return the monitor that did not find an IPv6 address which is not in its shortest form."""
-    for failure in failures(incident):
+    for failure in failures(data):
         monitored = failure.operation == "monitor" and failure.rc == OcfRc.NOT_RUNNING
         if monitored and failure.agent_type == "IPaddr2":
-            address = (parameters_of(incident, failure.resource) or {}).get("ip")
+            address = (parameters_of(data, failure.resource) or {}).get("ip")
             if canonical_form(address) is not None:
-                return result_lines(incident, failure)[:1]
+                return result_lines(data, failure)[:1]
     return ()
 
 
-def _detect_repeated_reason(incident: Incident) -> tuple[Evidence, ...]:
+def _detect_repeated_reason(data: ClusterData) -> tuple[Evidence, ...]:
     """Return a failure that has the exit reason of an earlier failure of another operation of its resource."""
     reasons: dict[tuple[str | None, ...], str | None] = {}
-    for failure in failures(incident):
+    for failure in failures(data):
         first = reasons.setdefault((failure.resource, failure.node, failure.reason), failure.operation)
         if failure.reason and first != failure.operation:
-            return result_lines(incident, failure)[:1]
+            return result_lines(data, failure)[:1]
     return ()
 
 
-def _detect_impossible_token_time(incident: Incident) -> tuple[Evidence, ...]:
+def _detect_impossible_token_time(data: ClusterData) -> tuple[Evidence, ...]:
     """Return warnings of a token that was late by more than a week."""
-    late = events_of(incident, "token-lost", "process-paused")
+    late = events_of(data, "token-lost", "process-paused")
     delays_ms = ((event, whole_number(event.value_text.partition(".")[0])) for event in late)
     wrong = [event for event, delay_ms in delays_ms if delay_ms is not None and delay_ms > _WEEK_MS]
-    return quotes(incident, wrong[:_MAX_QUOTED])
+    return quotes(data, wrong[:_MAX_QUOTED])
 
 
 DETECTORS: dict[str, BugDetector] = {

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event
 from ha_report.cluster.nodes.membership_changes import other_names
@@ -20,10 +20,10 @@ from ha_report.troubles.model import TimeRange
 from ha_report.wording.phrases import format_time, listed, plural
 
 
-def _logs_by_node(incident: Incident) -> dict[str, list[TimeRange]]:
+def _logs_by_node(data: ClusterData) -> dict[str, list[TimeRange]]:
     """Return the periods of each node's logs that have cluster messages."""
     logs: dict[str, list[TimeRange]] = defaultdict(list)
-    for file in incident.inputs:
+    for file in data.inputs:
         if (
             file.node
             and file.events
@@ -36,23 +36,19 @@ def _logs_by_node(incident: Incident) -> dict[str, list[TimeRange]]:
 
 
 @rule("log-gap", topic=Topic.MISSING_DATA, depth=Depth.ADVICE)
-def log_gap(incident: Incident) -> Iterator[Finding]:
+def log_gap(data: ClusterData) -> Iterator[Finding]:
     """Say for which nodes there is no log, or none from the time of the failure."""
-    yield from _absent_file_findings(incident)
-    logs = _logs_by_node(incident)
+    yield from _absent_file_findings(data)
+    logs = _logs_by_node(data)
     if not logs:
         return
-    hosts = {
-        node.name: {node.name, *other_names(incident, node.name)}
-        for node in incident.nodes
-        if "guest" not in node.roles
-    }
+    hosts = {node.name: {node.name, *other_names(data, node.name)} for node in data.nodes if "guest" not in node.roles}
     missing = [node for node, names in hosts.items() if names.isdisjoint(logs)]
     if missing:
-        writers = {event.writer for event in incident.event_rows}  # a central log has lines from several nodes
+        writers = {event.writer for event in data.event_rows}  # a central log has lines from several nodes
         missing = [node for node in missing if hosts[node].isdisjoint(writers)]
     if missing:
-        if any(file.node in missing and file.is_log and file.last_time_us for file in incident.inputs):
+        if any(file.node in missing and file.is_log and file.last_time_us for file in data.inputs):
             title = Phrase("The logs have no cluster messages from {missing}", missing=listed(missing))
         else:
             title = Phrase("No logs from {missing} were read", missing=listed(missing))
@@ -63,7 +59,7 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
             (Phrase("Collect the logs from {missing} too, and analyze them all together.", missing=listed(missing)),),
             Phrase("What happened on {missing} is known only from the other nodes' logs.", missing=listed(missing)),
         )
-    for failure in failures(incident):
+    for failure in failures(data):
         if failure.node in logs and failure.time_us is not None and not _covers(logs[failure.node], failure.time_us):
             yield _gap_finding(
                 Phrase(
@@ -77,7 +73,7 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
                 (Phrase("Collect the logs for that time, or provide the rotated ones (such as pacemaker.log-*.gz)."),),
             )
             break
-    truncated = [file for file in incident.inputs if file.skipped and file.skipped.startswith(PARTLY_READ)]
+    truncated = [file for file in data.inputs if file.skipped and file.skipped.startswith(PARTLY_READ)]
     if truncated:
         yield _gap_finding(
             Phrase(
@@ -91,8 +87,8 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
         )
 
 
-def _absent_file_findings(incident: Incident) -> Iterator[Finding]:
-    absent = [file.path for file in incident.inputs if file.skipped == NOT_IN_BUNDLE]
+def _absent_file_findings(data: ClusterData) -> Iterator[Finding]:
+    absent = [file.path for file in data.inputs if file.skipped == NOT_IN_BUNDLE]
     if absent:
         yield _gap_finding(
             Phrase("The bundle lacks {count} that its manifest lists", count=plural(len(absent), "file")),
@@ -124,10 +120,10 @@ def _gap_finding(title: str, cause: str, node: str | None, remedy: tuple[str, ..
 
 
 @rule("rate-limited", topic=Topic.MISSING_DATA, depth=Depth.ADVICE)
-def rate_limited(incident: Incident) -> Iterator[Finding]:
+def rate_limited(data: ClusterData) -> Iterator[Finding]:
     """Say that the logging service dropped lines, so that a missing message proves nothing."""
     by_node: dict[str | None, list[Event]] = defaultdict(list)
-    for event in distinct_events(events_of(incident, "log-lost")):
+    for event in distinct_events(events_of(data, "log-lost")):
         by_node[event.writer].append(event)
     for node, events in by_node.items():
         lost = sum(whole_number(event.value) or 0 for event in events)
@@ -148,7 +144,7 @@ def rate_limited(incident: Incident) -> Iterator[Finding]:
             ),
             node=node,
             time=utc(events[0].time_us),
-            evidence=quotes(incident, events[:4]),
+            evidence=quotes(data, events[:4]),
             remedy=(
                 Phrase(
                     "Lift the limit: RateLimitIntervalSec=0 in journald.conf, or imuxsock's"

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.cluster_data import Incident
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, primitives_in
 from ha_report.cluster.model.core import TIMED_OUT, base_name
 from ha_report.cluster.nodes.departures import departures
@@ -39,45 +39,45 @@ _CHECKS_AFTER_TIMEOUT = (("resources", "advised-timeouts"),)
 
 
 @rule("risky-configuration", topic=Topic.RISK, depth=Depth.ADVICE)
-def risky_configuration(incident: Incident) -> Iterator[Finding]:
+def risky_configuration(data: ClusterData) -> Iterator[Finding]:
     """Say which settings are a risk: some in any cluster, and those that bear on what happened.
 
     `ha-report audit` makes all checks.
     """
-    if not any(configurations(incident)):
+    if not any(configurations(data)):
         return
-    has_lost_node = any(departure.kind == "lost" for departure in departures(incident))
+    has_lost_node = any(departure.kind == "lost" for departure in departures(data))
     checks = list(_CHECKS_AFTER_LOSS if has_lost_node else _CHECKS_WITHOUT_LOSS)
-    if has_lost_node and partitions(incident):
+    if has_lost_node and partitions(data):
         checks += _CHECKS_AFTER_SPLIT
-    if fencings(incident):
+    if fencings(data):
         checks += _CHECKS_AFTER_FENCING
     checks += _GENERAL_CHECKS
     for subject, check in checks:
         yield from (
-            _finding(violation_result(incident, subject, check, violation))
-            for violation in violations_of(incident, subject, check)
+            _finding(violation_result(data, subject, check, violation))
+            for violation in violations_of(data, subject, check)
         )
-    yield from _failed_resource_findings(incident)
+    yield from _failed_resource_findings(data)
 
 
-def _failed_resource_findings(incident: Incident) -> Iterator[Finding]:
-    failed = {base_name(operation.resource) for operation in incident.failed_operations}
+def _failed_resource_findings(data: ClusterData) -> Iterator[Finding]:
+    failed = {base_name(operation.resource) for operation in data.failed_operations}
     timed_out = {
         (base_name(operation.resource), operation.operation)
-        for operation in incident.failed_operations
+        for operation in data.failed_operations
         if operation.status == TIMED_OUT
     }
     timed_out -= {  # more time would not have helped these
         (failure.resource, failure.operation)
-        for failure in failures(incident)
-        if failure.timed_out and has_given_up(incident, from_failures.trouble_of_failure(incident, failure))
+        for failure in failures(data)
+        if failure.timed_out and has_given_up(data, from_failures.trouble_of_failure(data, failure))
     }
 
     def is_relevant(violation: Violation) -> bool:
         if "operation" in violation.words:
             return (violation.resource, violation.words["operation"]) in timed_out
-        return violation.resource is not None and not failed.isdisjoint(primitives_in(incident, violation.resource))
+        return violation.resource is not None and not failed.isdisjoint(primitives_in(data, violation.resource))
 
     checks: list[tuple[str, str]] = []
     if failed:
@@ -85,8 +85,8 @@ def _failed_resource_findings(incident: Incident) -> Iterator[Finding]:
     if timed_out:
         checks += _CHECKS_AFTER_TIMEOUT
     for subject, check in checks:
-        violations = filter(is_relevant, violations_of(incident, subject, check))
-        yield from (_finding(violation_result(incident, subject, check, violation)) for violation in violations)
+        violations = filter(is_relevant, violations_of(data, subject, check))
+        yield from (_finding(violation_result(data, subject, check, violation)) for violation in violations)
 
 
 def _finding(result: CheckResult) -> Finding:
