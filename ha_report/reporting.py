@@ -4,7 +4,7 @@ from ha_report import __version__
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.model import Incident
 from ha_report.masking.mask import Mask
 from ha_report.page_logs.gather import all_logs, logs_around_incidents
 from reports.content.build_report import build_report
@@ -12,7 +12,7 @@ from reports.write_report import ReportContents, contents_of
 
 
 def report_on(
-    data: ClusterData, mask: Mask | None = None, chosen: Disruption | None = None, logs: str = "incidents"
+    data: ClusterData, mask: Mask | None = None, chosen: Incident | None = None, logs: str = "incidents"
 ) -> ReportContents:
     """Return the contents of a report, by default without secrets; the files of the incident must be open.
 

@@ -8,7 +8,7 @@ from ha_report.audit.audit import audit_of
 from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import base_name
-from ha_report.incidents.choice import chosen_disruption
+from ha_report.incidents.choice import chosen_incident
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.logs.reader.line_times import overlaps
 from ha_report.reporting import report_on
@@ -30,7 +30,7 @@ _MAX_CITED = 3  # lines for one fact
 
 def report(bundle: OpenBundle, skip: int, *, brief: bool, choice: str = "") -> str:
     """Return the text of report.md or of `show --brief`, and what could not be read."""
-    chosen = chosen_disruption(bundle.data, choice[:LONG_LINE]) if choice else None
+    chosen = chosen_incident(bundle.data, choice[:LONG_LINE]) if choice else None
     full_report = report_on(bundle.data, bundle.mask, chosen=chosen, logs="none").report
     text = "\n".join(brief_view.lines(full_report, _BRIEF_TERMINAL)) if brief else ticket.render(full_report)
     text += "".join(_incident_lines(bundle, full_report))

@@ -18,7 +18,7 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_atomically
-from ha_report.incidents.choice import chosen_disruption
+from ha_report.incidents.choice import chosen_incident
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_cluster_data, source_base_name
 from ha_report.reporting import report_on
@@ -109,7 +109,7 @@ def write_report(
             sources, zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
         ) as (data, problems),
     ):
-        chosen = None if choice is None else chosen_disruption(data, choice, zone)
+        chosen = None if choice is None else chosen_incident(data, choice, zone)
         contents = report_on(data, Mask(data, secrets=redact, pseudonyms=pseudonyms), chosen=chosen, logs=logs)
         progress.writing()
         page = reports.write_report(contents, dest, force=force, language=language)

@@ -18,7 +18,7 @@ from ha_report.commands.lines_selection import LineChoice, chosen_messages, land
 from ha_report.commands.progress import progress_bar
 from ha_report.errors import ReversedWindow, UserError
 from ha_report.files.bundle_format import first_names
-from ha_report.incidents.choice import chosen_disruption, period_of
+from ha_report.incidents.choice import chosen_incident, period_of
 from ha_report.logs.reader.merged_logs import thorough_log_reader
 from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
@@ -138,7 +138,7 @@ def _period_and_line(
 ) -> tuple[Window, Source | None]:
     """Return what --incident or --around selects.  A line without a time selects no period."""
     if choice is not None:
-        return period_of(data, chosen_disruption(data, choice, zone)), None
+        return period_of(data, chosen_incident(data, choice, zone)), None
     if around is not None:
         moment_us, cited = moment_of(data, around, zone)
         return Window(moment_us, moment_us), cited

@@ -138,7 +138,7 @@ class Tools:
         moment = instant(opened.parse_moment("at", at)).isoformat() if at else None
         try:
             text = why_answer(
-                opened.incident,
+                opened.data,
                 opened.mask,
                 analysis_tools.WIDE_TERMINAL,
                 real_resource,

@@ -19,8 +19,8 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
 from ha_report.errors import CHECK_FAILED
-from ha_report.incidents.choice import chosen_disruption
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.choice import chosen_incident
+from ha_report.incidents.model import Incident
 from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
 from ha_report.reading import read_cluster_data
@@ -85,7 +85,7 @@ def show(
             sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
         ) as (data, problems),
     ):
-        chosen = None if choice is None else chosen_disruption(data, choice, zone)
+        chosen = None if choice is None else chosen_incident(data, choice, zone)
         diagnosis, mask = diagnosis_of(data, chosen), Mask(data, secrets=redact)
         if trace:
             text = _trace_text(data, diagnosis, mask)
@@ -146,7 +146,7 @@ def _arguments(sources: Sequence[str], cluster: str | None) -> list[str]:
 def _default_report(
     data: ClusterData,
     diagnosis: Diagnosis,
-    chosen: Disruption | None,
+    chosen: Incident | None,
     mask: Mask,
     language: str,
     arguments: Sequence[str],
@@ -158,7 +158,7 @@ def _default_report(
     return "\n".join(default_view.lines(report, options.terminal(language), arguments))
 
 
-def _full_report(data: ClusterData, diagnosis: Diagnosis, chosen: Disruption | None, mask: Mask, language: str) -> str:
+def _full_report(data: ClusterData, diagnosis: Diagnosis, chosen: Incident | None, mask: Mask, language: str) -> str:
     from reports.content.build_report import build_for_terminal  # noqa: PLC0415
     from reports.terminal import full_view  # noqa: PLC0415
 

@@ -121,10 +121,10 @@ def why_answer(
         past_state = state if at else None
         names = _down_resources(data, past_state)
     if form == "json" and (moves or state or not resource):
-        as_json = [question.as_json(name, is_named=bool(resource)) for name in names]
+        documents = [question.as_json(name, is_named=bool(resource)) for name in names]
         if resource:
-            return as_json(as_json[0])
-        return as_json({"resources": as_json})
+            return as_json(documents[0])
+        return as_json({"resources": documents})
     text = "\n\n".join(question.text(name, is_named=bool(resource)) for name in names)
     return text or question.formatter.sentence(Phrase("These files show no resource that is down."))
 

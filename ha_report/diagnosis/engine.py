@@ -23,7 +23,7 @@ from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_reco
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.history.last_state import has_outage
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import is_asked_for
 from ha_report.results.finding import Depth, Finding, Topic
 
@@ -53,12 +53,12 @@ def rules() -> tuple[Rule, ...]:
     return _RULES
 
 
-def findings_of(data: ClusterData, chosen: Disruption | None = None) -> list[Finding]:
+def findings_of(data: ClusterData, chosen: Incident | None = None) -> list[Finding]:
     """Return the findings of all rules, the most important first."""
     return diagnosis_of(data, chosen).findings
 
 
-def diagnosis_of(data: ClusterData, chosen: Disruption | None = None) -> Diagnosis:
+def diagnosis_of(data: ClusterData, chosen: Incident | None = None) -> Diagnosis:
     """Return the findings with all claims, edges and ranks.  A `chosen` incident gets findings of its own."""
     whole = data.whole or data
     data = _focused(whole, chosen)
@@ -108,7 +108,7 @@ def diagnosis_of(data: ClusterData, chosen: Disruption | None = None) -> Diagnos
     return Diagnosis([with_restoring_steps(data, finding) for finding in findings], claims, edges, ranks)
 
 
-def _focused(whole: ClusterData, chosen: Disruption | None) -> ClusterData:
+def _focused(whole: ClusterData, chosen: Incident | None) -> ClusterData:
     """Mark the chosen period, so that it is investigated even amid many equal failures."""
     return replace(whole, asked=Window(*chosen.span)) if chosen and chosen.begin.time_us else whole
 

@@ -56,10 +56,7 @@ def degraded_clones(data: ClusterData) -> tuple[Degraded, ...]:
             wanted = running + len(list(_nodes_missing_instance(data, name)))
             if clone_max and clone_max.isdecimal():
                 wanted = min(wanted, int(clone_max[:9]))
-            if clone:
-                clone_name = clone.id
-            else:
-                clone_name = next((row.parent for row in states_of(data, name) if row.parent), name)
+            clone_name = clone.id if clone else next((row.parent for row in states_of(data, name) if row.parent), name)
             is_worst_member = clone_name not in by_clone or running < by_clone[clone_name].running
             if running < wanted and is_worst_member:
                 by_clone[clone_name] = Degraded(clone_name, running, wanted)

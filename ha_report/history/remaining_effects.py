@@ -226,10 +226,7 @@ def outside_cluster(data: ClusterData, node: str) -> NodeOutsideCluster | None:
     disabled = tuple(unit for unit in (corosync, pacemaker) if unit and unit.state in ("disabled", "masked"))
     if pacemaker not in disabled:
         disabled = tuple(unit for unit in disabled if unit.state == "masked")
-    if boot:
-        is_outside = _is_seen_outside(data, boot)
-    else:
-        is_outside = bool(disabled) and len(current_away_periods(data, node)) == 1
+    is_outside = _is_seen_outside(data, boot) if boot else bool(disabled) and len(current_away_periods(data, node)) == 1
     if not is_outside:
         return None
     return NodeOutsideCluster(

@@ -11,7 +11,7 @@ from ha_report.facts.effects import INTENDED_DOWNTIME, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.time_bounds import Bounds, first_of, within
 from ha_report.incidents.linked_sets import representatives
-from ha_report.incidents.model import Disruption, likely_length_us
+from ha_report.incidents.model import Incident, likely_length_us
 from ha_report.incidents.outage_phases import PhaseKind, phases_of
 from ha_report.incidents.planned_work import is_meant_to_stop, planned_periods, request_before, return_before
 from ha_report.incidents.service_downtime import service_outages
@@ -23,16 +23,16 @@ _RECOVERIES = (FactKind.CLEANED_UP, FactKind.BANNED)
 
 
 @per_window
-def disruptions_of(data: ClusterData) -> list[Disruption]:
+def incidents_of(data: ClusterData) -> list[Incident]:
     """Return the incidents in order of time, those without a time last."""
     if data.whole:
-        shown = (each for each in disruptions_of(data.whole) if is_in_window(data, each))
+        shown = (each for each in incidents_of(data.whole) if is_in_window(data, each))
         return [each._replace(number=number) for number, each in enumerate(shown, 1)]
     unplanned = (group for group in _groups(data) if not _is_planned(data, group))
-    return [_disruption(data, group, number, _request(data, group)) for number, group in enumerate(unplanned, 1)]
+    return [_incident(data, group, number, _request(data, group)) for number, group in enumerate(unplanned, 1)]
 
 
-def planned_work_of(data: ClusterData) -> list[Disruption]:
+def planned_work_of(data: ClusterData) -> list[Incident]:
     """Return the planned work in order of time.  All that one request moved is one piece of work."""
     by_request = {
         period: [TroublePiece(order_of(period), period.span[1], frozenset(), [period], lasts=period.lasts)]
@@ -45,17 +45,17 @@ def planned_work_of(data: ClusterData) -> list[Disruption]:
         if request := _request(data, group):
             by_request.setdefault(request, []).extend(group)
         else:
-            work.append(_disruption(data, group, None, None))
-    work += [_disruption(data, group, None, request) for request, group in by_request.items()]
-    return sorted((each for each in work if is_in_window(data, each)), key=lambda disruption: disruption.span)
+            work.append(_incident(data, group, None, None))
+    work += [_incident(data, group, None, request) for request, group in by_request.items()]
+    return sorted((each for each in work if is_in_window(data, each)), key=lambda incident: incident.span)
 
 
-def is_in_window(data: ClusterData, disruption: Disruption) -> bool:
+def is_in_window(data: ClusterData, incident: Incident) -> bool:
     """Say whether the asked window touches an incident.  Without a status, one that is not over ends with its last fact."""
-    begin_us, end_us = disruption.span
-    if disruption.lasts and not data.snapshots:
-        failed = (fact.span[1] for fact in disruption.troubles if fact.end)
-        end_us = max(begin_us, *failed, *map(order_of, disruption.facts))
+    begin_us, end_us = incident.span
+    if incident.lasts and not data.snapshots:
+        failed = (fact.span[1] for fact in incident.troubles if fact.end)
+        end_us = max(begin_us, *failed, *map(order_of, incident.facts))
     return begin_us == END_OF_TIME or data.asked.meets(begin_us, end_us)
 
 
@@ -166,10 +166,10 @@ def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
     request = _request(data, group)
     if request is None and group[0].shared[0].how != "request":
         return False
-    return not _was_stranded(data, _disruption(data, group, None, request))
+    return not _was_stranded(data, _incident(data, group, None, request))
 
 
-def _was_stranded(data: ClusterData, work: Disruption) -> bool:
+def _was_stranded(data: ClusterData, work: Incident) -> bool:
     """Say whether a request left a service with nowhere to run, although nobody had asked for it to stop."""
     for outage in work.outages:
         if likely_length_us(outage.length) < QUICK_RECOVERY:
@@ -182,9 +182,7 @@ def _was_stranded(data: ClusterData, work: Disruption) -> bool:
     return False
 
 
-def _disruption(
-    data: ClusterData, group: Sequence[TroublePiece], number: int | None, request: Fact | None
-) -> Disruption:
+def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | None, request: Fact | None) -> Incident:
     troubles = sorted((piece.trouble for piece in group if piece.trouble), key=_cause_first)
     outages = tuple(piece.outage for piece in group if piece.outage)
     facts = {fact.id: fact for piece in group for fact in piece.shared}
@@ -192,7 +190,7 @@ def _disruption(
         facts |= {move.id: move for fact in outage.facts for move in facts_following(data, fact, *TRANSFERS)}
     lasts = any(piece.lasts for piece in group)
     ends = [piece.end_us for piece in group if piece.end_us != END_OF_TIME]
-    return Disruption(
+    return Incident(
         number=number,
         begin=_begin(group),
         end_us=None if lasts else max(ends, default=None),

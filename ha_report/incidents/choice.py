@@ -5,26 +5,26 @@ from datetime import tzinfo
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.time_tolerances import NEAR_INCIDENT
 from ha_report.errors import UserError
-from ha_report.incidents.all_incidents import disruptions_of
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.model import Incident
 from ha_report.times import instant, is_time_of_day, microseconds, parse_time
 
 _MAX_DIGITS = 7  # eight are a date
 _HINT = "`ha-report list` shows the incidents."
 
 
-def chosen_disruption(data: ClusterData, text: str, zone: tzinfo | None = None) -> Disruption:
+def chosen_incident(data: ClusterData, text: str, zone: tzinfo | None = None) -> Incident:
     """Return the incident with a number, or the one nearest to a time, which is by default in the zone of the logs."""
-    disruptions, text = disruptions_of(data), text.strip()
-    if not disruptions:
+    incidents, text = incidents_of(data), text.strip()
+    if not incidents:
         raise UserError("The files show no incident, so none can be chosen.")
     if text.isdecimal() and len(text) <= _MAX_DIGITS:
-        if not 1 <= int(text) <= len(disruptions):
-            raise UserError(f"There is no incident {text}: the last one is number {len(disruptions)}. {_HINT}")
-        return disruptions[int(text) - 1]
-    dated = [disruption for disruption in reversed(disruptions) if disruption.begin.time_us]
+        if not 1 <= int(text) <= len(incidents):
+            raise UserError(f"There is no incident {text}: the last one is number {len(incidents)}. {_HINT}")
+        return incidents[int(text) - 1]
+    dated = [incident for incident in reversed(incidents) if incident.begin.time_us]
     try:
-        distances = [_distance_us(data, disruption, text, zone or data.zone) for disruption in dated]
+        distances = [_distance_us(data, incident, text, zone or data.zone) for incident in dated]
     except (ValueError, OverflowError, OSError) as error:
         raise UserError(f"Give the number of an incident, or its time: {error}.") from error
     if not distances or min(distances) > NEAR_INCIDENT:
@@ -32,16 +32,16 @@ def chosen_disruption(data: ClusterData, text: str, zone: tzinfo | None = None) 
     return dated[distances.index(min(distances))]
 
 
-def period_of(data: ClusterData, disruption: Disruption, margin_us: int = 0) -> Window:
+def period_of(data: ClusterData, incident: Incident, margin_us: int = 0) -> Window:
     """Return the period of an incident with a margin on both sides; one that is not over ends with the files."""
-    begin_us, end_us = disruption.begin.earliest_us, disruption.end_us or data.window_us[1]
+    begin_us, end_us = incident.begin.earliest_us, incident.end_us or data.window_us[1]
     return Window(begin_us and begin_us - margin_us, end_us and end_us + margin_us)
 
 
-def _distance_us(data: ClusterData, disruption: Disruption, text: str, zone: tzinfo) -> int:
+def _distance_us(data: ClusterData, incident: Incident, text: str, zone: tzinfo) -> int:
     """Return how far a time is from an incident.  A time of day may be on any day; "2H" counts from the end of the files."""
-    begin_us, end_of_files_us = disruption.span[0], data.window_us[1] or disruption.span[0]
-    end_us = disruption.end_us or end_of_files_us
+    begin_us, end_of_files_us = incident.span[0], data.window_us[1] or incident.span[0]
+    end_us = incident.end_us or end_of_files_us
     reference_us = end_us + NEAR_INCIDENT if is_time_of_day(text) else end_of_files_us
     time_us = microseconds(parse_time(text, instant(reference_us), zone))
     return max(begin_us - time_us, time_us - end_us, 0)

@@ -19,7 +19,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.fence_races import delay_statement, delays_between, race_statements
-from ha_report.incidents.model import Disruption, ServiceOutage, likely_length_us
+from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.nowhere_to_run import change_at, obstacles_during, why_nowhere
 from ha_report.incidents.outage_phases import OutagePhase, PhaseKind, PhaseStretch, noticed_trouble, phases_of
 from ha_report.times import SECOND
@@ -51,30 +51,30 @@ class RecoveryCourse(NamedTuple):
         return [reason for reason in self.reasons if reason not in self.obstacles]
 
 
-def course_of(data: ClusterData, disruption: Disruption) -> RecoveryCourse:
+def course_of(data: ClusterData, incident: Incident) -> RecoveryCourse:
     """Return the course of an incident's longest outage, as far as the logs show it."""
-    outage = disruption.main_outage
-    course = _course_of_outage(data, disruption, outage) if outage else RecoveryCourse()
-    return course._replace(race=tuple(race_statements(data, disruption)), replication=_replication(data, disruption))
+    outage = incident.main_outage
+    course = _course_of_outage(data, incident, outage) if outage else RecoveryCourse()
+    return course._replace(race=tuple(race_statements(data, incident)), replication=_replication(data, incident))
 
 
-def other_courses_of(data: ClusterData, disruption: Disruption) -> tuple[RecoveryCourse, ...]:
+def other_courses_of(data: ClusterData, incident: Incident) -> tuple[RecoveryCourse, ...]:
     """Return the courses of an incident's other outages, in order of time."""
-    main = disruption.main_outage
-    others = [outage for outage in disruption.outages if outage is not main]
-    courses = (_course_of_outage(data, disruption, outage) for outage in others[:MAX_OTHER_COURSES])
+    main = incident.main_outage
+    others = [outage for outage in incident.outages if outage is not main]
+    courses = (_course_of_outage(data, incident, outage) for outage in others[:MAX_OTHER_COURSES])
     return tuple(course for course in courses if course.phases)
 
 
-def _course_of_outage(data: ClusterData, disruption: Disruption, outage: ServiceOutage) -> RecoveryCourse:
-    phases = phases_of(data, disruption, outage)
+def _course_of_outage(data: ClusterData, incident: Incident, outage: ServiceOutage) -> RecoveryCourse:
+    phases = phases_of(data, incident, outage)
     if not phases:
         return RecoveryCourse()
     longest = max(phases, key=lambda phase: likely_length_us(phase.length))
     explained = [phase for phase in phases if phase is longest or _is_notable(phase)]
     if outage.end is None:  # what matters is what it still waits for
         explained = [phase for phase in phases if phase.kind in _WAITS and phase.last.end_us == data.window_us[1]]
-    reasons = {phase.kind: tuple(_reasons(data, disruption, outage, phase.longest)) for phase in explained}
+    reasons = {phase.kind: tuple(_reasons(data, incident, outage, phase.longest)) for phase in explained}
     return RecoveryCourse(
         service=outage.service,
         begin=outage.begin,
@@ -82,7 +82,7 @@ def _course_of_outage(data: ClusterData, disruption: Disruption, outage: Service
         longest=longest.kind,
         reasons=tuple(chain.from_iterable(reasons.values())),
         obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
-        ended_by=_ending(data, disruption, outage, phases) if outage.end else None,
+        ended_by=_ending(data, incident, outage, phases) if outage.end else None,
     )
 
 
@@ -90,22 +90,22 @@ def _is_notable(phase: OutagePhase) -> bool:
     return phase.kind is PhaseKind.NOWHERE_TO_RUN or likely_length_us(phase.length) >= QUICK_RECOVERY
 
 
-def _replication(data: ClusterData, disruption: Disruption) -> tuple[Statement, ...]:
+def _replication(data: ClusterData, incident: Incident) -> tuple[Statement, ...]:
     if not has_sap(data):
         return ()
     from ha_report.incidents.sap_replicas import replica_statements  # noqa: PLC0415 - only for SAP
 
-    return replica_statements(data, disruption)
+    return replica_statements(data, incident)
 
 
 def _reasons(
-    data: ClusterData, disruption: Disruption, outage: ServiceOutage, stretch: PhaseStretch
+    data: ClusterData, incident: Incident, outage: ServiceOutage, stretch: PhaseStretch
 ) -> Iterator[Statement]:
     if stretch.kind is PhaseKind.NOWHERE_TO_RUN:
         yield from why_nowhere(data, outage, (stretch.begin_us, stretch.end_us))
     elif stretch.kind is PhaseKind.FENCING:
-        yield from _fencing_reasons(data, disruption, stretch)
-    elif stretch.kind is PhaseKind.DETECTION and (trouble := noticed_trouble(disruption, outage)):
+        yield from _fencing_reasons(data, incident, stretch)
+    elif stretch.kind is PhaseKind.DETECTION and (trouble := noticed_trouble(incident, outage)):
         if trouble.kind is FactKind.ABSENT:
             yield from _membership_timeouts(data, trouble, stretch)
         else:
@@ -120,9 +120,9 @@ def _reasons(
         yield Statement(text, (outage.facts[0].id,), distinct_sources(result))
 
 
-def _fencing_reasons(data: ClusterData, disruption: Disruption, stretch: PhaseStretch) -> Iterator[Statement]:
+def _fencing_reasons(data: ClusterData, incident: Incident, stretch: PhaseStretch) -> Iterator[Statement]:
     delays = delays_between(data, stretch.begin_us, stretch.end_us)
-    for fact in disruption.troubles:
+    for fact in incident.troubles:
         if not stretch.begin_us <= order_of(fact) <= stretch.end_us:
             continue
         if fact.kind is FactKind.FENCING_FAILED:
@@ -168,7 +168,7 @@ def _intervals_by_failure(data: ClusterData) -> dict[str, int | None]:
 
 
 def _ending(
-    data: ClusterData, disruption: Disruption, outage: ServiceOutage, phases: Sequence[OutagePhase]
+    data: ClusterData, incident: Incident, outage: ServiceOutage, phases: Sequence[OutagePhase]
 ) -> Statement | None:
     """Return what let the cluster go on after the last time at which it could not."""
     waits = [phase.last for phase in phases if phase.kind in _WAITS]
@@ -176,7 +176,7 @@ def _ending(
         return None
     wait, clock = max(waits, key=lambda stretch: stretch.end_us), time_formatter(data)
     if wait.kind is PhaseKind.FENCING:
-        confirmed = [fact for fact in disruption.troubles if fact.kind is FactKind.FENCING_CONFIRMED]
+        confirmed = [fact for fact in incident.troubles if fact.kind is FactKind.FENCING_CONFIRMED]
         return describe_start(data, confirmed[-1:], clock) if confirmed else None
     obstacles = obstacles_during(data, outage, (wait.begin_us, wait.end_us))
     lifted = next((fact for fact in obstacles if fact.span[1] <= wait.end_us + CLOCK_SKEW), None)

@@ -12,7 +12,7 @@ from ha_report.cluster.nodes.fencing import is_unfencing
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.model import Incident
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -43,14 +43,14 @@ def delays_between(data: ClusterData, begin_us: int, end_us: int) -> dict[str | 
     return {line.writer: line for line in sorted(lines, key=lambda line: len(line.text))}
 
 
-def race_statements(data: ClusterData, disruption: Disruption) -> Iterator[Statement]:
+def race_statements(data: ClusterData, incident: Incident) -> Iterator[Statement]:
     """Yield that two nodes asked to fence each other before either had succeeded, and what chose the winner."""
-    fenced = [fact for fact in disruption.troubles if fact.kind is FactKind.FENCED]
+    fenced = [fact for fact in incident.troubles if fact.kind is FactKind.FENCED]
     if not fenced:
         return
     first, end_us = fenced[0], order_of(fenced[0])
     requests: dict[tuple[str | None, str | None], int] = {}
-    for line in between(events_of(data, "fencing-requested"), disruption.span[0], end_us):
+    for line in between(events_of(data, "fencing-requested"), incident.span[0], end_us):
         if line.time_us and line.writer != line.node and not is_unfencing(line):
             requests.setdefault((line.writer, line.node), line.time_us)
     loser = first.node
@@ -62,7 +62,7 @@ def race_statements(data: ClusterData, disruption: Disruption) -> Iterator[State
         yield statement_of(Phrase("{winner} and {loser} fenced each other", **nodes), fenced)
         return
     yield statement_of(Phrase("{winner} and {loser} asked to fence each other, and {winner} won", **nodes), [first])
-    delays = delays_between(data, disruption.span[0], end_us)
+    delays = delays_between(data, incident.span[0], end_us)
     lead_us = requests[loser, winner] - requests[winner, loser]
     if _delay_s(delays.get(loser)) > _delay_s(delays.get(winner)):
         yield delay_statement(delays[loser], first)

@@ -21,7 +21,7 @@ class ServiceOutage(NamedTuple):
     includes_planned_stop: bool = False  # see `with_planned_stop()`
 
 
-class Disruption(NamedTuple):
+class Incident(NamedTuple):
     """A trouble after a settled time with all that followed from it, or planned work."""
 
     number: int | None  # of an incident, from 1 in order of time; None for planned work

@@ -13,7 +13,7 @@ from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import absence_at
 from ha_report.history.time_bounds import Bounds, at
-from ha_report.incidents.model import Disruption, ServiceOutage, total_length
+from ha_report.incidents.model import Incident, ServiceOutage, total_length
 from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
@@ -64,14 +64,14 @@ class OutagePhase(NamedTuple):
     last: PhaseStretch
 
 
-def phases_of(data: ClusterData, disruption: Disruption, outage: ServiceOutage) -> list[OutagePhase]:
+def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> list[OutagePhase]:
     """Return the phases in the order in which they began; none if the logs do not show the outage."""
     end_us = outage.end.latest_us if outage.end else data.window_us[1]
-    first, trouble = outage.facts[0], noticed_trouble(disruption, outage)
+    first, trouble = outage.facts[0], noticed_trouble(incident, outage)
     if end_us is None or first.time_us is None or first.kind is FactKind.UNSEEN or not (trouble or first.node):
         return []
     phases, begin_us, earliest_us = [], first.time_us, outage.begin.earliest_us
-    if trouble and not _began_with_fencing(disruption, outage):
+    if trouble and not _began_with_fencing(incident, outage):
         begin_us = _noticed_us(data, trouble)
         if earliest_us and earliest_us < begin_us and trouble.detail in (None, "monitor"):
             length = Bounds(max(begin_us - min(order_of(trouble), first.time_us), 0), begin_us - earliest_us)
@@ -79,7 +79,7 @@ def phases_of(data: ClusterData, disruption: Disruption, outage: ServiceOutage) 
             phases.append(OutagePhase(PhaseKind.DETECTION, length, longest=stretch, last=stretch))
     if earliest_us and not phases and (trouble is None or trouble.detail != "monitor"):
         begin_us = earliest_us
-    work = [*_fencings(disruption, end_us), *_operations(data, outage, begin_us, end_us)]
+    work = [*_fencings(incident, end_us), *_operations(data, outage, begin_us, end_us)]
     if not work:
         return []
     stretches = _explained(data, outage, list(_in_sequence(work, begin_us, end_us)))
@@ -89,19 +89,17 @@ def phases_of(data: ClusterData, disruption: Disruption, outage: ServiceOutage) 
     return phases
 
 
-def _began_with_fencing(disruption: Disruption, outage: ServiceOutage) -> bool:
+def _began_with_fencing(incident: Incident, outage: ServiceOutage) -> bool:
     """Say whether the service still ran when its node was to be fenced, so that there was nothing left to notice."""
     first = outage.facts[0]
-    return any(
-        fencing.begin_us <= first.span[0] <= fencing.end_us for fencing in _fencings(disruption, disruption.span[1])
-    )
+    return any(fencing.begin_us <= first.span[0] <= fencing.end_us for fencing in _fencings(incident, incident.span[1]))
 
 
-def noticed_trouble(disruption: Disruption, outage: ServiceOutage) -> Fact | None:
+def noticed_trouble(incident: Incident, outage: ServiceOutage) -> Fact | None:
     """Return the failure or absence with which an outage began."""
     begin_us = order_of(outage.facts[0])
     since_us = (outage.begin.earliest_us or begin_us - SETTLED) - ROUNDING
-    for fact in disruption.troubles:
+    for fact in incident.troubles:
         if fact.kind is FactKind.ABSENT and fact.id == outage.facts[0].follows and fact.time_us:
             return fact
         if fact.kind is FactKind.FAILED and since_us <= order_of(fact) <= begin_us:
@@ -117,10 +115,10 @@ def _noticed_us(data: ClusterData, trouble: Fact) -> int:
     return order_of(trouble)
 
 
-def _fencings(disruption: Disruption, end_us: int) -> Iterator[PhaseStretch]:
+def _fencings(incident: Incident, end_us: int) -> Iterator[PhaseStretch]:
     """Yield the times from each request to its success.  The loser of a fence race never gets an answer."""
     requested: dict[str | None, int] = {}
-    for fact in disruption.troubles:
+    for fact in incident.troubles:
         if fact.kind is FactKind.FENCING_REQUESTED:
             requested[fact.node] = order_of(fact)
         elif fact.kind in FENCING_RESULTS:

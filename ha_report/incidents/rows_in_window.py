@@ -5,7 +5,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.facts.corrected_runs import corrected_downtimes, corrected_run_intervals
 from ha_report.history.downtime import Downtime, downtime
 from ha_report.history.run_intervals import RunInterval
-from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.wording.statements import WordedFact, all_facts
 
 
@@ -14,7 +14,7 @@ def facts_in_window(data: ClusterData) -> tuple[WordedFact, ...]:
     worded = all_facts(data)
     if data.whole is None:
         return worded
-    incidents = TimeIndex(disruptions_of(data), lambda disruption: disruption.span)
+    incidents = TimeIndex(incidents_of(data), lambda incident: incident.span)
     causes = {fact.id: fact.follows for fact, _ in worded}
     shown: set[str] = set()
     for fact, _ in worded:

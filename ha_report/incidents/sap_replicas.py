@@ -6,7 +6,7 @@ from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.model import Incident
 from ha_report.translation import Phrase
 from ha_report.vendors.enqueue_replicas import enqueue_replicas, replica_during
 from ha_report.vendors.hana_replication import (
@@ -23,11 +23,11 @@ from ha_report.wording.statements import Statement, statement_of
 _MAX_STATEMENTS = 3
 
 
-def replica_statements(data: ClusterData, disruption: Disruption) -> tuple[Statement, ...]:
+def replica_statements(data: ClusterData, incident: Incident) -> tuple[Statement, ...]:
     """Return the state of the replicas at each time at which a primary or an ASCS was lost."""
     databases = {database.resource: database for database in hana_databases(data)}
     statements: list[Statement] = []
-    for fact in disruption.facts:
+    for fact in incident.facts:
         if fact.kind is FactKind.NOT_PROMOTED and fact.resource in databases and fact.node:
             statements += _takeover_statements(data, databases[fact.resource], fact)
         elif fact.kind in (FactKind.MOVED, FactKind.RESTARTED) and fact.resource in enqueue_replicas(data):

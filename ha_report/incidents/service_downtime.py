@@ -12,7 +12,7 @@ from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.history.model import PeriodCause
 from ha_report.history.time_bounds import Bounds, at, first_of, within
 from ha_report.incidents.client_services import service_of
-from ha_report.incidents.model import Disruption, ServiceOutage, total_length
+from ha_report.incidents.model import Incident, ServiceOutage, total_length
 from ha_report.incidents.trouble_pieces import onset_us
 from ha_report.placement.intended_stops import stopped_as_configured
 
@@ -106,13 +106,13 @@ def _certain_downtime_us(data: ClusterData, facts: Sequence[Fact]) -> int | None
     return total_length(span._replace(end=span.end or end_of_files).length for span in spans).earliest_us
 
 
-def services_without_downtime(data: ClusterData, disruption: Disruption) -> list[str]:
+def services_without_downtime(data: ClusterData, incident: Incident) -> list[str]:
     """Return the services whose only instance failed its monitor, although the files show no outage."""
     names = []
-    for fact in disruption.troubles:
+    for fact in incident.troubles:
         if fact.detail != "monitor" or fact.resource is None or fact.resource in multi_node_resources(data):
             continue
         if service := service_of(data, fact.resource):
             names.append(service.name)
-    measured = {outage.service for outage in disruption.outages}
+    measured = {outage.service for outage in incident.outages}
     return [name for name in dict.fromkeys(names) if name not in measured]

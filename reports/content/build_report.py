@@ -10,8 +10,8 @@ from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.model.core import NodeState, Source
 from ha_report.cluster.nodes.node_differences import differences_of
 from ha_report.evidence.gather import with_evidence
-from ha_report.incidents.all_incidents import disruptions_of
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.model import Incident
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.incidents.story.build_story import fact_steps
 from ha_report.incidents.story.changes import with_change_steps
@@ -54,7 +54,7 @@ def build_report(
     *,
     version: str,
     answers: ClusterAnswers | None = None,
-    chosen: Disruption | None = None,
+    chosen: Incident | None = None,
 ) -> Report:
     """Return the complete report.
 
@@ -90,7 +90,7 @@ def build_report(
 
 
 def build_for_terminal(
-    data: ClusterData, findings: Sequence[Finding], *, version: str, chosen: Disruption | None = None
+    data: ClusterData, findings: Sequence[Finding], *, version: str, chosen: Incident | None = None
 ) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
     shown = with_evidence(data, _shown_findings(data, findings, chosen), most=_FINDINGS_IN_FULL_VIEW)
@@ -103,7 +103,7 @@ def build_for_terminal(
 
 
 def build_without_timeline(
-    data: ClusterData, findings: Sequence[Finding], *, version: str, chosen: Disruption | None = None
+    data: ClusterData, findings: Sequence[Finding], *, version: str, chosen: Incident | None = None
 ) -> Report:
     """Return as much of the report as `show` prints by default."""
     shown = with_evidence(data, _shown_findings(data, findings, chosen), most=1)
@@ -112,12 +112,12 @@ def build_without_timeline(
     return in_original_lines(report, data.line_maps)
 
 
-def _shown_findings(data: ClusterData, findings: Sequence[Finding], chosen: Disruption | None) -> Sequence[Finding]:
+def _shown_findings(data: ClusterData, findings: Sequence[Finding], chosen: Incident | None) -> Sequence[Finding]:
     return findings_in(data, findings, chosen) if chosen else findings
 
 
 def _entries(
-    data: ClusterData, findings: Sequence[Finding], report: Report, chosen: Disruption | None, *, latest: int | None
+    data: ClusterData, findings: Sequence[Finding], report: Report, chosen: Incident | None, *, latest: int | None
 ) -> tuple[IncidentEntry, ...]:
     """Return the list of incidents.  A report on a chosen one lacks the findings of the others."""
     entries = incident_entries(data, findings, report.told, latest=latest)
@@ -142,7 +142,7 @@ def _base_report(
     findings: Sequence[Finding],
     version: str,
     story_steps: Sequence[FactStep],
-    chosen: Disruption | None,
+    chosen: Incident | None,
 ) -> Report:
     """Return the part of the report that both the written files and the terminal need."""
     summary = base_summary(data, findings, version, chosen)
@@ -161,7 +161,7 @@ def _base_report(
         inputs=tuple(data.inputs),
         notes=(*data.notes, *notes_on_limits(data)),
         timeline=None,
-        incident_count=len(disruptions_of(data)),
+        incident_count=len(incidents_of(data)),
         # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.
         contexts=line_contexts(data, _quoted_lines(summary)),
         excerpt=Excerpt((), (), 0, ()),

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.evidence.gather import with_evidence
-from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.story.model import FactStep
 from ha_report.incidents.story.outdated import is_older_than_logs
 from ha_report.incidents.their_findings import findings_by_number
@@ -13,7 +13,7 @@ from ha_report.results.finding import Finding
 from reports.content.report_data import IncidentTab, Report
 from reports.postmortem.build_postmortem import postmortem_of
 from reports.summary.build_summary import state_lines_for
-from reports.summary.told_incident import disruption_verdict, leading_finding
+from reports.summary.told_incident import incident_verdict, leading_finding
 
 MAX_TABS = 20  # the latest; `analyze --incident` reports on any other
 
@@ -21,7 +21,7 @@ MAX_TABS = 20  # the latest; `analyze --incident` reports on any other
 def with_evidence_for_tabs(data: ClusterData, findings: Sequence[Finding]) -> list[Finding]:
     """Return the findings, with evidence on each that leads a tab."""
     by_number = findings_by_number(data, findings)
-    leading = {id(leading_finding(by_number.get(each.number, ()))) for each in disruptions_of(data)[-MAX_TABS:]}
+    leading = {id(leading_finding(by_number.get(each.number, ()))) for each in incidents_of(data)[-MAX_TABS:]}
 
     def completed(finding: Finding) -> Finding:
         claim = finding.claim._replace(repeats=tuple(map(completed, finding.claim.repeats)))
@@ -35,19 +35,19 @@ def with_evidence_for_tabs(data: ClusterData, findings: Sequence[Finding]) -> li
 def other_tabs(data: ClusterData, report: Report, story: Sequence[FactStep]) -> tuple[IncidentTab, ...]:
     """Return a tab for each incident in the logs besides the one that the report tells."""
     by_number, tabs = findings_by_number(data, report.findings), []
-    for disruption, entry in zip(disruptions_of(data)[-MAX_TABS:], report.incidents[-MAX_TABS:], strict=True):
+    for incident, entry in zip(incidents_of(data)[-MAX_TABS:], report.incidents[-MAX_TABS:], strict=True):
         is_told = entry.number == report.told or report.incident_count == 1
-        if is_told or is_older_than_logs(data, disruption.span[1]):
+        if is_told or is_older_than_logs(data, incident.span[1]):
             continue
         findings = tuple(by_number.get(entry.number, ()))
-        verdict = disruption_verdict(data, disruption, findings)
+        verdict = incident_verdict(data, incident, findings)
         if entry.end_us is None and verdict.finding in (None, report.verdict.finding):
             continue  # the first screen says all that is known of it
         tab = IncidentTab(
             entry=entry,
             verdict=verdict,
             findings=findings,
-            state_lines=state_lines_for(data, report.state, verdict, disruption),
+            state_lines=state_lines_for(data, report.state, verdict, incident),
             postmortem=postmortem_of(data, replace(report, verdict=verdict, told=entry.number), story),
         )
         tabs.append(tab)

@@ -8,9 +8,9 @@ from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds
-from ha_report.incidents.all_incidents import disruptions_of, planned_work_of
+from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import service_of, services_of
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.model import Incident
 from ha_report.incidents.service_downtime import services_without_downtime
 
 
@@ -38,10 +38,10 @@ def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceA
     """Return the totals of all services in a period, the least available first.  Raises ImportError without pandas."""
     names, length_us = [service.name for service in services_of(data)], period[1] - period[0]
     planned = _totals(planned_work_of(data), names, period)
-    unmeasured = Counter(name for each in disruptions_of(data) for name in services_without_downtime(data, each))
+    unmeasured = Counter(name for each in incidents_of(data) for name in services_without_downtime(data, each))
     unmonitored = _services_in_maintenance(data, period)
     rows = []
-    for name, (count, least_us, most_us) in _totals(disruptions_of(data), names, period).items():
+    for name, (count, least_us, most_us) in _totals(incidents_of(data), names, period).items():
         if unmeasured[name]:
             downtime, least_percent = Bounds(least_us, None), None
         else:
@@ -71,22 +71,22 @@ def _services_in_maintenance(data: ClusterData, period: tuple[int, int]) -> set[
     return names
 
 
-def _totals(disruptions: Sequence[Disruption], names: list[str], period: tuple[int, int]) -> dict[str, list[int]]:
-    """Return for each service how many of `disruptions` hit it, and its least and most downtime within `period`."""
+def _totals(incidents: Sequence[Incident], names: list[str], period: tuple[int, int]) -> dict[str, list[int]]:
+    """Return for each service how many of `incidents` hit it, and its least and most downtime within `period`."""
     import pandas as pd  # noqa: PLC0415 - the single file and the web page have none
 
     rows = [
         (outage.service, position, outage.length.earliest_us, *outage.begin, *(outage.end or Bounds()))
-        for position, disruption in enumerate(disruptions)
-        for outage in disruption.outages
+        for position, incident in enumerate(incidents)
+        for outage in incident.outages
     ]
     times = ["first_begin", "last_begin", "first_end", "last_end"]
-    frame = pd.DataFrame(rows, columns=["service", "disruption", "certain", *times])
+    frame = pd.DataFrame(rows, columns=["service", "incident", "certain", *times])
     frame = frame.astype(dict.fromkeys(["certain", *times], float))
     frame[times] = frame[times].fillna({"first_begin": period[0]}).fillna(period[1]).clip(*period)
     frame["most"] = (frame["last_end"] - frame["first_begin"]).clip(lower=0)
     frame["least"] = (frame["first_end"] - frame["last_begin"]).clip(lower=0).clip(upper=frame["certain"])
-    totals = frame.groupby("service").agg({"disruption": "nunique", "least": "sum", "most": "sum"})
+    totals = frame.groupby("service").agg({"incident": "nunique", "least": "sum", "most": "sum"})
     totals = totals.reindex(names, fill_value=0).clip(upper=period[1] - period[0]).astype("int64")
     totals = totals.sort_values("most", ascending=False, kind="stable")
     return dict(zip(totals.index, totals.to_numpy().tolist(), strict=True))

@@ -96,7 +96,7 @@ def _summary_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
     yield _first_trouble_statement(scope) or as_sentence(scope.report.verdict.sentence)
     if interruption := impact.interruption_statement(scope):
         yield interruption
-    elif state.outages and not (scope.disruption and scope.disruption.end_us):
+    elif state.outages and not (scope.incident and scope.incident.end_us):
         yield Phrase("The incident is not known to be over.")
     if recovery := _recovery_statement(scope):
         yield recovery
@@ -108,7 +108,7 @@ def _summary_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
 
 def _recovery_statement(scope: PostmortemScope) -> Statement | None:
     """Say whether the cluster restored the service by itself; nothing if somebody may have helped."""
-    main = scope.disruption.main_outage if scope.disruption else None
+    main = scope.incident.main_outage if scope.incident else None
     if main is None or main.end is None or not scope.course.phases:
         return None
     if scope.course.obstacles:
@@ -171,7 +171,7 @@ def _timeline_blocks(scope: PostmortemScope, steps: Sequence[FactStep]) -> Itera
 def _remaining_problems(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[str | Statement]:
     """Yield what is still wrong when the files end; bans are listed only for services that are running."""
     data, finding = scope.data, scope.origin or scope.finding
-    is_over = scope.disruption is not None and scope.disruption.end_us is not None
+    is_over = scope.incident is not None and scope.incident.end_us is not None
     troubles = [] if is_over else list(scope.lasting_outages())
     running = scope.resources - {fact.resource for fact in troubles}
     bans = [fact for fact in scope.of_kind(FactKind.BANNED) if fact.lasts and fact.resource in running]

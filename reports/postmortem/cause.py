@@ -37,8 +37,8 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
     else:
         yield from _unknown_cause_blocks(scope, finding)
     later = None
-    if scope.disruption:
-        later = setback_finding(scope.disruption, finding, scope.report.findings)
+    if scope.incident:
+        later = setback_finding(scope.incident, finding, scope.report.findings)
     if later and later.basis is Basis.QUOTED:  # one that names a cause is among the others
         yield from paragraph([Phrase("{label}: {text}", label=Phrase("Also found"), text=as_sentence(later.title))])
         yield from last_action_blocks(scope, later)
@@ -49,9 +49,9 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
 
 def _unexplained_loss(scope: PostmortemScope, finding: Finding) -> Iterator[str]:
     """Say so if the incident began with the loss of a node, and the cause only explains why no other took over."""
-    if not (scope.disruption and scope.disruption.troubles and finding.resource):
+    if not (scope.incident and scope.incident.troubles and finding.resource):
         return
-    first = scope.disruption.troubles[0]
+    first = scope.incident.troubles[0]
     if first.kind is not FactKind.ABSENT or not any(fact.follows == first.id for fact in scope.facts):
         return
     for other in filter(has_cause, scope.report.findings):

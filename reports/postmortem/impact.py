@@ -26,17 +26,17 @@ _NOT_OVER = Phrase("The outage is not over")
 
 def outages(scope: PostmortemScope) -> list[ServiceOutage]:
     """Return the outages of the incident's services that the files prove."""
-    if scope.disruption is None:
+    if scope.incident is None:
         return []
-    return [each for each in scope.disruption.outages if any(fact.kind is not FactKind.UNSEEN for fact in each.facts)]
+    return [each for each in scope.incident.outages if any(fact.kind is not FactKind.UNSEEN for fact in each.facts)]
 
 
 def interruption_statement(scope: PostmortemScope) -> Statement | None:
     """Say for how long the service that was hit hardest was interrupted."""
-    main = scope.disruption.main_outage if scope.disruption else None
-    if scope.disruption is None or main is None or main not in outages(scope):
+    main = scope.incident.main_outage if scope.incident else None
+    if scope.incident is None or main is None or main not in outages(scope):
         return None
-    whole = [with_planned_stop(scope.data, each) for each in scope.disruption.outages if each.service == main.service]
+    whole = [with_planned_stop(scope.data, each) for each in scope.incident.outages if each.service == main.service]
     length = including_planned_stop(for_length(total_length(each.elapsed for each in whole)), whole)
     if main.end is None:
         text = Phrase("The outage has lasted {length} and is not over", length=length) if length else _NOT_OVER
@@ -104,7 +104,7 @@ def _downtime_statement(scope: PostmortemScope, service_outages: Sequence[Servic
 
 def range_explanation(scope: PostmortemScope) -> Iterator[str]:
     """Yield why the downtime is a range, if that is because the outage began unnoticed."""
-    main = scope.disruption.main_outage if scope.disruption else None
+    main = scope.incident.main_outage if scope.incident else None
     if main is None or main not in outages(scope):
         return
     first_us, last_us = main.begin

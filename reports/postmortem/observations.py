@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.time_tolerances import SETTLED
-from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.results.finding import Aspect, Finding
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import microseconds
@@ -30,8 +30,8 @@ def observation_blocks(scope: PostmortemScope, finding: Finding) -> Iterator[Pos
     cited = {line for part in told for line in part.proof}
     speakers = {part.speaker for part in told}
     onset_us = microseconds(evidence.time)
-    if scope.disruption:
-        onset_us = min(onset_us, scope.disruption.span[0])
+    if scope.incident:
+        onset_us = min(onset_us, scope.incident.span[0])
     recent = (clue for clue in evidence.done if clue.time and microseconds(clue.time) >= onset_us - SETTLED)
     clues = [*(_best(recent) or _last_action(scope, finding)), *_best(evidence.unusual)]
     if finding.resource is None and not clues:  # why a machine stood still seldom sounds like an error
@@ -56,12 +56,12 @@ def _last_action(scope: PostmortemScope, finding: Finding) -> list[Clue]:
 
     A running service does not notice what breaks its next start, so that can have been long before.
     """
-    if finding.observed is None or scope.disruption is None or finding.basis.names_cause:
+    if finding.observed is None or scope.incident is None or finding.basis.names_cause:
         return []
-    if not any(fact.detail == "start" and fact.id in finding.claim.facts for fact in scope.disruption.troubles):
+    if not any(fact.detail == "start" and fact.id in finding.claim.facts for fact in scope.incident.troubles):
         return []
-    ends = (each.span[1] for each in disruptions_of(scope.data))
-    since_us = max((end_us for end_us in ends if end_us < scope.disruption.span[0]), default=0)
+    ends = (each.span[1] for each in incidents_of(scope.data))
+    since_us = max((end_us for end_us in ends if end_us < scope.incident.span[0]), default=0)
     done = (clue for clue in finding.observed.done if clue.time and microseconds(clue.time) > since_us)
     return sorted(done, key=lambda clue: (clue.is_minor, clue.rank))[:1]
 

@@ -27,14 +27,14 @@ _DONE_BY_PEOPLE = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCING_CONFI
 def response_sections(scope: PostmortemScope, steps: Sequence[FactStep]) -> dict[str, tuple[PostmortemBlock, ...]]:
     """Return the sections by their headings."""
     course, since_us = scope.course, scope.onset_us or scope.end_us
-    if scope.disruption and scope.disruption.troubles:
-        since_us = order_of(scope.disruption.troubles[0])
+    if scope.incident and scope.incident.troubles:
+        since_us = order_of(scope.incident.troubles[0])
     later = [step for step in steps if step.time_us and step.time_us > since_us]
     sections: dict[str, tuple[PostmortemBlock, ...]] = {
         Phrase("What the cluster did"): bullets([*course.race, *_done_by_cluster(scope, later), *course.replication])
     }
     obstacles = () if scope.is_held_back else course.obstacles  # else they are the cause
-    if scope.disruption and scope.disruption.lasts:
+    if scope.incident and scope.incident.lasts:
         sections[Phrase("Why it has not recovered")] = bullets([*obstacles, *course.delays])
     else:
         sections[Phrase("Why it did not fail over")] = bullets(obstacles)
@@ -55,7 +55,7 @@ def _time_taken(scope: PostmortemScope, course: RecoveryCourse) -> Iterator[Stat
 
 def _done_by_cluster(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[Statement]:
     """Yield the fencings, and the starts that restored a service."""
-    settled_us = scope.disruption.span[1] if scope.disruption else scope.end_us
+    settled_us = scope.incident.span[1] if scope.incident else scope.end_us
     steps = [step for step in steps if step.time_us and step.time_us <= settled_us]
     last_steps = {fact.resource: step for step in steps for fact in step.facts if fact.kind in _RUN_KINDS}
     last_steps |= {fact.resource: step for step in steps for fact in step.facts if step.kind == "promoted"}
@@ -66,7 +66,7 @@ def _done_by_cluster(scope: PostmortemScope, steps: Sequence[FactStep]) -> Itera
             yield step.statement
         elif final and has_recovered and step.kind in ("started", "restarted", "moved", "promoted"):
             yield arrival_statement(scope.data, final)
-    main = scope.disruption.main_outage if scope.disruption else None
+    main = scope.incident.main_outage if scope.incident else None
     if main and main.end is None and scope.course.obstacles:
         yield statement_of(
             Phrase("The cluster found no server to take over {service}", service=main.service), main.facts

@@ -11,9 +11,9 @@ from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import OUTAGES, with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import RecoveryCourse
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.model import Incident
 from ha_report.results.finding import Aspect, Finding, Part, Topic
 from ha_report.times import microseconds
 from reports.content.report_data import Report
@@ -48,9 +48,9 @@ class PostmortemScope:
             return None
         if self.finding.claim.caused_by is not None:
             return self.report.findings[self.finding.claim.caused_by]
-        if self.disruption is None:
+        if self.incident is None:
             return None
-        return initial_finding(self.disruption, self.finding, self.report.findings)
+        return initial_finding(self.incident, self.finding, self.report.findings)
 
     def parts(self, aspect: Aspect) -> list[Part]:
         """Return the parts of the explanation with the given aspect."""
@@ -60,11 +60,11 @@ class PostmortemScope:
         return [part for part in finding.parts if part.aspect is aspect]
 
     @property
-    def disruption(self) -> Disruption | None:
+    def incident(self) -> Incident | None:
         """The incident; None if the headline is about none."""
         if not self.report.told:
             return None
-        return disruptions_of(self.data)[self.report.told - 1]
+        return incidents_of(self.data)[self.report.told - 1]
 
     @property
     def course(self) -> RecoveryCourse:
@@ -82,13 +82,13 @@ class PostmortemScope:
     @cached_property
     def facts(self) -> list[Fact]:
         """The facts of the incident with the bans and holds that followed; without one, those that the headline explains."""
-        if self.disruption is None:
+        if self.incident is None:
             facts = with_effects(self.data, self._explained_facts())
         else:
-            ids = {fact.id for fact in self.disruption.facts}
-            holds = facts_during(self.data, self.disruption.span, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY)
+            ids = {fact.id for fact in self.incident.facts}
+            holds = facts_during(self.data, self.incident.span, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY)
             following = (fact for fact in holds if fact.follows in ids and fact.id not in ids)
-            facts = sorted([*self.disruption.facts, *following], key=order_of)
+            facts = sorted([*self.incident.facts, *following], key=order_of)
         relevant = (
             fact
             for fact in facts
@@ -155,10 +155,10 @@ class PostmortemScope:
     def end_us(self) -> int:
         """When the last of its facts ended, or else the next incident began."""
         end_us = max((fact.span[1] for fact in self.facts), default=END_OF_TIME)
-        if self.disruption is None:
+        if self.incident is None:
             return end_us
-        later = (each.span[0] for each in disruptions_of(self.data)[self.disruption.number :])
-        return min(end_us, next((begin_us for begin_us in later if begin_us > self.disruption.span[1]), END_OF_TIME))
+        later = (each.span[0] for each in incidents_of(self.data)[self.incident.number :])
+        return min(end_us, next((begin_us for begin_us in later if begin_us > self.incident.span[1]), END_OF_TIME))
 
     def covers(self, time_us: int | None) -> bool:
         """Return whether a time belongs to the incident."""

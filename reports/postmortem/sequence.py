@@ -59,10 +59,10 @@ def _time_of(step: FactStep) -> int:
 
 def _is_attempt_to_repair(scope: PostmortemScope, command: Fact) -> bool:
     """Say whether a command ran during the incident on a node with a trouble.  The cluster's tools show in their effects."""
-    if scope.disruption is None or not scope.covers(command.time_us) or _CLUSTER_TOOL.search(str(command.detail)):
+    if scope.incident is None or not scope.covers(command.time_us) or _CLUSTER_TOOL.search(str(command.detail)):
         return False
-    is_in_time = order_of(command) <= scope.disruption.span[1] + RECENT_COMMAND
-    return is_in_time and any(fact.node == command.node for fact in scope.disruption.troubles)
+    is_in_time = order_of(command) <= scope.incident.span[1] + RECENT_COMMAND
+    return is_in_time and any(fact.node == command.node for fact in scope.incident.troubles)
 
 
 def _is_related(scope: PostmortemScope, step: FactStep) -> bool:

@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import FailedOperation, base_name
 from ha_report.history.last_state import is_down_now, resource_location
 from ha_report.history.service_state import ServiceState, down_resources
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import findings_in
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.placement.intended_stops import present_state
@@ -18,7 +18,7 @@ from reports.summary.healthy_headline import has_logs
 from reports.summary.remaining_risks import other_causes, remaining_risk_lines
 from reports.summary.state_lines import state_lines_of
 from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
-from reports.summary.told_incident import disruption_verdict, told_disruption
+from reports.summary.told_incident import incident_verdict, told_incident
 
 
 def build_summary(
@@ -27,7 +27,7 @@ def build_summary(
     *,
     version: str,
     quotes: bool = True,
-    chosen: Disruption | None = None,
+    chosen: Incident | None = None,
 ) -> Summary:
     """Return the summary of `findings`, which are ranked with the root cause first.
 
@@ -44,16 +44,16 @@ def build_summary(
 
 
 def base_summary(
-    data: ClusterData, findings: Sequence[Finding], version: str, chosen: Disruption | None = None
+    data: ClusterData, findings: Sequence[Finding], version: str, chosen: Incident | None = None
 ) -> Summary:
     """Return the summary without proofs; its line numbers are not yet mapped back to the original files."""
     begin, end = data.window_us
     window, state = (utc(begin), utc(end)), present_state(data)
     if chosen:
-        verdict = disruption_verdict(data, chosen, findings)
+        verdict = incident_verdict(data, chosen, findings)
     else:
         verdict = verdict_of(data, findings, group_failures(data.failed_operations), state)
-    told = chosen or told_disruption(data, verdict)
+    told = chosen or told_incident(data, verdict)
     return Summary(
         version=version,
         zone=data.zone,
@@ -73,7 +73,7 @@ def base_summary(
 
 
 def state_lines_for(
-    data: ClusterData, state: ServiceState, verdict: Verdict, told: Disruption | None
+    data: ClusterData, state: ServiceState, verdict: Verdict, told: Incident | None
 ) -> tuple[StateLine, ...]:
     """Return the lines above a headline."""
     answer = state_lines_of(

@@ -5,8 +5,8 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import FactKind, order_of
-from ha_report.incidents.all_incidents import disruptions_of, planned_work_of
-from ha_report.incidents.model import Disruption, ServiceOutage, likely_length_us
+from ha_report.incidents.all_incidents import incidents_of, planned_work_of
+from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
 from ha_report.wording.resource_sentences import how_often
@@ -16,18 +16,18 @@ from reports.summary.summary_data import StateLine
 from reports.text.formatting import list_text
 
 
-def recovered_lines(data: ClusterData, told: Disruption | None, *, is_healthy: bool) -> Iterator[StateLine]:
+def recovered_lines(data: ClusterData, told: Incident | None, *, is_healthy: bool) -> Iterator[StateLine]:
     """Yield the past outages of the incident that the report tells; without one, those of the whole period."""
     if told:
         yield from _lines(data, Phrase("Was down"), [told])
         return
     label = Phrase("Interrupted") if is_healthy else Phrase("Was down")
-    yield from _lines(data, label, disruptions_of(data))
+    yield from _lines(data, label, incidents_of(data))
     yield from _lines(data, Phrase("Interrupted on request"), planned_work_of(data))
 
 
-def _lines(data: ClusterData, label: str, disruptions: Sequence[Disruption]) -> Iterator[StateLine]:
-    outages = [with_planned_stop(data, outage) for disruption in disruptions for outage in disruption.outages]
+def _lines(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iterator[StateLine]:
+    outages = [with_planned_stop(data, outage) for incident in incidents for outage in incident.outages]
     still_down = {outage.service for outage in outages if outage.end is None}
     if past := [outage for outage in outages if outage.service not in still_down and _is_proven(outage)]:
         yield StateLine("plain", label, _text(data, past), ids_of(fact for each in past for fact in each.facts))

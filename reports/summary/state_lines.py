@@ -20,7 +20,7 @@ from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.history.final_status import Members, NodeOutage
 from ha_report.history.service_state import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.model import Incident
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
 from ha_report.wording.times import (
@@ -61,7 +61,7 @@ def state_lines_of(
     has_failures: bool,
     is_healthy: bool = False,
     is_sure: bool = True,
-    told: Disruption | None = None,
+    told: Incident | None = None,
     has_logs: bool = True,
     has_reminder: bool = False,
 ) -> tuple[StateLine, ...]:

@@ -196,10 +196,7 @@ def confirm_off(data: ClusterData, node: str) -> Iterator[str]:
         " elsewhere:",
         node=node,
     )
-    if is_pacemaker_1_0(data):
-        text = f"crm node clearstate {quote(node)}"
-    else:
-        text = f"stonith_admin --confirm {quote(node)}"
+    text = f"crm node clearstate {quote(node)}" if is_pacemaker_1_0(data) else f"stonith_admin --confirm {quote(node)}"
     yield Command(text, "destroys")
 
 

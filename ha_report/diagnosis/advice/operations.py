@@ -37,10 +37,7 @@ def set_timeout(
 ) -> Iterator[str]:
     """Yield the steps to set a longer timeout for an operation; `interval_s` is None if it is not known."""
     configured = _operation(data, resource, operation, interval_s)
-    if "pcs" in shells(data):
-        pcs = _pcs_timeout_command(data, resource, operation, interval_s, seconds)
-    else:
-        pcs = None
+    pcs = _pcs_timeout_command(data, resource, operation, interval_s, seconds) if "pcs" in shells(data) else None
     if pcs and configured is None:
         yield Phrase("pcs replaces the whole operation, so check which other options it has, and specify them again:")
         yield show_resource(data, resource)

@@ -25,9 +25,9 @@ from ha_report.history.later_recovery import cluster_recovered_after_finding
 from ha_report.history.remaining_effects import is_cleaned_up, starts_under_way
 from ha_report.history.service_state import down_resources
 from ha_report.history.waiting_resources import waiting_for
-from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.story.outdated import is_outdated
-from ha_report.incidents.their_findings import disruptions_about
+from ha_report.incidents.their_findings import incidents_about
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.times import microseconds
@@ -73,11 +73,11 @@ class Rank(NamedTuple):
 
 def ranks_of(data: ClusterData, claims: Mapping[int, Finding], rules: Mapping[str, Rule]) -> dict[int, Rank]:
     """Return the rank of each claim, in the order of the ranks."""
-    begins = sorted(disruption.span[0] for disruption in disruptions_of(data))
+    begins = sorted(incident.span[0] for incident in incidents_of(data))
     later_incident_counts = {
-        id(finding): len(begins) - bisect_right(begins, disruption.span[1])
+        id(finding): len(begins) - bisect_right(begins, incident.span[1])
         for finding in claims.values()
-        for disruption in disruptions_about(data, finding)
+        for incident in incidents_about(data, finding)
         if finding.severity == "error"
     }
     latest = max(

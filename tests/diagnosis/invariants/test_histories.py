@@ -9,7 +9,7 @@ from benchmarks.growing import BEGIN, CONTROLLER, Cluster
 from ha_report.cluster.cluster_data import ALL_TIMES, Window
 from ha_report.diagnosis.engine import findings_of
 from ha_report.history.degraded_and_flapping import flapping_services
-from ha_report.incidents.all_incidents import disruptions_of
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.reading import read_cluster_data
 from ha_report.reporting import report_on
@@ -53,7 +53,7 @@ def told_of(folder, window=ALL_TIMES):
     """Return the cause and the downtime of each incident, by its period."""
     with read(folder, window) as (data, _):
         by_number, told = findings_by_number(data, findings_of(data)), {}
-        for each in disruptions_of(data):
+        for each in incidents_of(data):
             first = by_number[each.number][0]
             told[each.span] = first.title, first.rule, first.time, each.downtimes
         return told
@@ -80,14 +80,14 @@ def test_an_incident_is_the_same_alone_and_in_a_history(tmp_path, seed):
 def test_only_the_same_cause_again_is_flapping(tmp_path, errors, count):
     crashes = [(NIGHT + timedelta(minutes=3 * number), error) for number, error in enumerate(errors)]
     with read(bundle_of(tmp_path, crashes)) as (data, _):
-        assert len(disruptions_of(data)) == count
+        assert len(incidents_of(data)) == count
         assert bool(flapping_services(data)) == (count == 1)
 
 
 def test_a_chosen_incident_amid_many_equal_ones_is_investigated(tmp_path):
     crashes = [(NIGHT + timedelta(hours=3 * number), ERRORS[0]) for number in range(9)]
     with read(bundle_of(tmp_path, crashes)) as (data, _):
-        finding = findings_by_number(data, findings_of(data, disruptions_of(data)[4]))[5][0]
+        finding = findings_by_number(data, findings_of(data, incidents_of(data)[4]))[5][0]
     assert ERRORS[0] in finding.title
     assert finding.time.replace(microsecond=0) == crashes[4][0]
 

@@ -4,7 +4,7 @@ import math
 from collections.abc import Iterator, Sequence
 
 from ha_report.history.time_bounds import Bounds
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.model import Incident
 from tests.lab.truth import tolerances
 from tests.lab.truth.judge import Grade, Verdict
 from tests.lab.truth.of_resources import PROMOTED
@@ -20,7 +20,7 @@ def seconds_of(bounds: Bounds) -> Moment:
     return Moment((bounds.earliest_us or 0) / 1e6, math.inf if bounds.latest_us is None else bounds.latest_us / 1e6)
 
 
-def first_trouble(told: Disruption, action: Action, world: World) -> Verdict:
+def first_trouble(told: Incident, action: Action, world: World) -> Verdict:
     if not told.troubles:
         return Verdict(Grade.MISSING, f"the trouble of incident {told.number}")
     first = told.troubles[0]
@@ -37,7 +37,7 @@ def lengths(intervals: Intervals, period: Moment) -> list[float]:
     return [each.latest - each.earliest for each in intervals if period.earliest < each.latest <= period.latest]
 
 
-def downtimes(told: Disruption, period: Moment, world: World) -> Iterator[Verdict]:
+def downtimes(told: Incident, period: Moment, world: World) -> Iterator[Verdict]:
     for stranger in told.downtimes.keys() - set(CLIENT_SERVICES):
         yield Verdict(Grade.FALSE, f"incident {told.number}: {stranger} was down", "there is no such service")
     for service in CLIENT_SERVICES:
@@ -60,7 +60,7 @@ def downtimes(told: Disruption, period: Moment, world: World) -> Iterator[Verdic
             yield Verdict(Grade.TRUE, said, recorded)
 
 
-def judge_incidents(told: Sequence[Disruption], recording: Recording) -> Iterator[Verdict]:
+def judge_incidents(told: Sequence[Incident], recording: Recording) -> Iterator[Verdict]:
     """Yield nothing for a run that is no history: its events overlap, so their grouping is a matter of taste."""
     real = recording.did("incident")
     if not real:

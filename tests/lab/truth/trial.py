@@ -6,8 +6,8 @@ from pathlib import Path
 from typing import Any
 
 from ha_report.facts.all_facts import facts_of
-from ha_report.incidents.all_incidents import disruptions_of
-from ha_report.incidents.model import Disruption
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.model import Incident
 from ha_report.reading import read_cluster_data
 from reports.exports.report_json import fact_entry
 from tests.lab.truth.forms import LOGS, Form, unpack
@@ -16,10 +16,10 @@ from tests.lab.truth.of_incidents import judge_incidents
 from tests.lab.truth.recording import Recording
 
 
-def told_of(folder: Path) -> tuple[list[dict[str, Any]], list[Disruption]]:
+def told_of(folder: Path) -> tuple[list[dict[str, Any]], list[Incident]]:
     """Return `facts` of report.json and the incidents, without their sentences and without the cost of a diagnosis."""
     with read_cluster_data([str(folder)], timezone.utc, lambda _line: None, jobs=1) as (data, _problems):
-        return [fact_entry(fact, "") for fact in facts_of(data)], disruptions_of(data)
+        return [fact_entry(fact, "") for fact in facts_of(data)], incidents_of(data)
 
 
 def verdicts_on(run: Path, form: Form) -> list[Verdict]:

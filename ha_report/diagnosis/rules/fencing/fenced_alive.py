@@ -45,10 +45,7 @@ def fenced_alive(data: ClusterData) -> Iterator[Finding]:
     Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
     for notice, fact in notice_facts(data).items():
-        if notice.boot:
-            finding = _early_rejoin_finding(data, notice.line, notice.boot)
-        else:
-            finding = _finding(data, notice)
+        finding = _early_rejoin_finding(data, notice.line, notice.boot) if notice.boot else _finding(data, notice)
         yield finding._replace(title=headline(data, fact), claim=Claim(facts=ids_of(fact)))
 
 
