@@ -44,3 +44,10 @@ def test_the_snapshot_of_a_cib_has_properties_and_inherited_parameters(tmp_path)
     [snapshot] = ha_report.load(tmp_path / "cib.xml").incident.snapshots
     assert snapshot.properties == {"stonith-enabled": "false"}
     assert snapshot.parameters == {"vip": {"nic": "eth0", "ip": "192.0.2.1"}, "app": {}}
+
+
+def test_the_released_import_paths_give_the_classes_that_load_returns():
+    loaded = ha_report.load(ROOT / "ha_report/demo/nic")
+    assert type(loaded.incident) is incident.Incident
+    assert type(loaded.incident.snapshots[0]) is core.Snapshot
+    assert type(loaded.conclusions[0]) is finding.Finding
