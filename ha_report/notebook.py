@@ -17,6 +17,7 @@ from ha_report.cluster.changes.model import Change
 from ha_report.cluster.cluster_data import ClusterData, with_original_lines
 from ha_report.cluster.model.core import FailedOperation, InputFile
 from ha_report.cluster.requested_window import AskedWindow
+from ha_report.content.incident_list.entries import incident_entries
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.facts.model import Fact
@@ -32,7 +33,6 @@ from ha_report.times import named_zone, utc
 from ha_report.wording.statements import WordedFact
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import seconds_entry
-from reports.incident_list.entries import incident_entries
 from reports.incident_list.model import IncidentEntry
 from reports.text.control_characters import one_line
 

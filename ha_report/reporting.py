@@ -2,13 +2,16 @@
 
 from ha_report import __version__
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.content.build_report import build_report
+from ha_report.content.event_importance import event_columns_of
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.incidents.model import Incident
+from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
 from ha_report.page_logs.gather import all_logs, logs_around_incidents
-from reports.content.build_report import build_report
-from reports.write_report import ReportContents, contents_of
+from reports.content.report_data import Report
+from reports.write_report import ReportContents
 
 
 def report_on(
@@ -26,3 +29,8 @@ def report_on(
         return contents
     gather = all_logs if logs == "all" else logs_around_incidents
     return contents._replace(logs=gather(data, report, mask))
+
+
+def contents_of(data: ClusterData, report: Report) -> ReportContents:
+    """Return what the files of a report are written from, not yet masked."""
+    return ReportContents(report, in_original_lines(event_columns_of(data), data.line_maps))

@@ -5,10 +5,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ha_report.cluster.cluster_data import ClusterData
 from ha_report.files.destination import write_private
-from ha_report.logs.lines.line_map import in_original_lines
-from reports.content.event_importance import event_columns_of
 from reports.content.report_data import Report
 from reports.exports import events_csv, report_json
 from reports.html import page
@@ -34,11 +31,6 @@ def write_report(contents: ReportContents, dest: Path, *, force: bool = False, l
     check_destination(dest, force=force)
     fill_folder(dest, partial(write_files, contents, language=language))
     return dest / "index.html"
-
-
-def contents_of(data: ClusterData, report: Report) -> ReportContents:
-    """Return what the files of a report are written from, not yet masked."""
-    return ReportContents(report, in_original_lines(event_columns_of(data), data.line_maps))
 
 
 def write_files(contents: ReportContents, folder: Path, language: str) -> None:

@@ -10,6 +10,8 @@ from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
+from ha_report.content.incident_list.availability import availability_of, covered_period
+from ha_report.content.incident_list.entries import incident_entries, planned_entries
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.logs.lines.line_map import in_original_lines
@@ -19,8 +21,6 @@ from ha_report.reading import read_cluster_data
 from ha_report.results.finding import Topic
 from ha_report.translation import Phrase
 from reports.incident_list import list_output
-from reports.incident_list.availability import availability_of, covered_period
-from reports.incident_list.entries import incident_entries, planned_entries
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})

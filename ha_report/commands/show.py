@@ -17,6 +17,7 @@ from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
+from ha_report.content.summary.build_summary import build_summary
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
 from ha_report.errors import CHECK_FAILED
 from ha_report.incidents.choice import chosen_incident
@@ -25,7 +26,6 @@ from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
 from ha_report.reading import read_cluster_data
 from reports.exports import nagios_and_prometheus
-from reports.summary.build_summary import build_summary
 from reports.summary.summary_data import Summary
 from reports.text.control_characters import visible
 
@@ -151,7 +151,7 @@ def _default_report(
     language: str,
     arguments: Sequence[str],
 ) -> str:
-    from reports.content.build_report import build_without_timeline  # noqa: PLC0415
+    from ha_report.content.build_report import build_without_timeline  # noqa: PLC0415
     from reports.terminal import default_view  # noqa: PLC0415
 
     report = mask(build_without_timeline(data, diagnosis.findings, version=__version__, chosen=chosen))
@@ -159,7 +159,7 @@ def _default_report(
 
 
 def _full_report(data: ClusterData, diagnosis: Diagnosis, chosen: Incident | None, mask: Mask, language: str) -> str:
-    from reports.content.build_report import build_for_terminal  # noqa: PLC0415
+    from ha_report.content.build_report import build_for_terminal  # noqa: PLC0415
     from reports.terminal import full_view  # noqa: PLC0415
 
     report = mask(build_for_terminal(data, diagnosis.findings, version=__version__, chosen=chosen))

@@ -11,6 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, known_nodes
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import COMPLETE, FailedOperation, base_name
+from ha_report.content.configuration_table import versions_of
 from ha_report.facts.corrected_runs import corrected_downtimes
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.fleet.bundle_sources import BundleDigest
@@ -28,7 +29,6 @@ from ha_report.history.downtime import downtime
 from ha_report.results.audit import Rehearsal
 from ha_report.results.finding import Finding
 from ha_report.times import utc
-from reports.content.configuration_table import versions_of
 
 # Default names of tools, which many clusters have.
 DEFAULT_CLUSTER_NAMES = frozenset({"hacluster", "cluster", "debian", "mycluster", "my_cluster"})

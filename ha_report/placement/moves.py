@@ -13,13 +13,13 @@ from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import moves as moves_of_history
-from ha_report.incidents.story.build_story import common_reason
 from ha_report.placement.cib_at_time import evaluate_cib, scheduler_inputs, state_at
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.reasons.explain import Explainer, units_of
 from ha_report.placement.reasons.reason import NodeVerdict, Reason, SchedulerResult
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
+from ha_report.wording.failure_reasons import common_reason
 from ha_report.wording.statements import Statement, describe_start
 
 _NODE_UNAVAILABLE_KINDS = (FactKind.ABSENT, FactKind.FENCED, FactKind.STANDBY)  # after which a node runs nothing

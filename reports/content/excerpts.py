@@ -14,7 +14,7 @@ from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import EXCERPT_AROUND, EXCERPT_LEAD_IN
 from ha_report.incidents.story.model import FactStep
 from ha_report.times import microseconds, utc
-from reports.content.event_importance import duplicate_groups, merge_duplicates, most_severe_row
+from reports.content.duplicate_events import duplicate_groups, merge_duplicates, most_severe_row
 from reports.content.event_table import EventRow, EventTable
 from reports.content.report_data import Excerpt, StoryStep
 

@@ -7,7 +7,7 @@ import json
 import textwrap
 from collections.abc import Iterator
 
-from reports.difference.compare import CHANGED, GONE, NEW, ChangedValue, ClusterDiff, DiffSection
+from reports.difference.changes import CHANGED, GONE, NEW, ChangedValue, ClusterDiff, DiffSection
 from reports.markdown.escaping import code, code_in_cell, escaped, row
 from reports.text.control_characters import encodable, one_line
 

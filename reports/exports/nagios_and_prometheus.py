@@ -11,8 +11,7 @@ from typing import NamedTuple
 from ha_report.history.service_state import ServiceState
 from ha_report.times import SECOND
 from reports.findings.labelled_parts import short_title
-from reports.summary.state_lines import CERTAIN_TROUBLES, is_state_unknown
-from reports.summary.summary_data import Summary
+from reports.summary.summary_data import CERTAIN_TROUBLES, Summary, is_state_unknown
 from reports.text.control_characters import one_line
 
 LONGEST_STATUS_TEXT = 100  # characters of the first line, without its performance data

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from markupsafe import Markup
 
 from ha_report.cluster.model.core import Source
-from reports.content.event_importance import most_severe_row
+from reports.content.duplicate_events import most_severe_row
 from reports.content.report_data import Report
 from reports.exports.report_json import encoded_fields
 from reports.text.control_characters import encodable

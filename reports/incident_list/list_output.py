@@ -10,9 +10,8 @@ from ha_report.times import TimeWord, local, utc
 from ha_report.translation import Phrase
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import iso_or_none, seconds_entry
-from reports.incident_list.availability import ServiceAvailability
 from reports.incident_list.entry_texts import downtime_text, length_text, services_text
-from reports.incident_list.model import IncidentEntry
+from reports.incident_list.model import IncidentEntry, ServiceAvailability
 from reports.terminal.style import Terminal, display_width, padded
 from reports.text.control_characters import one_line
 from reports.text.formatting import window_text

@@ -35,3 +35,13 @@ class IncidentEntry(NamedTuple):
         if self.setback:
             return Phrase("{first}; then {later}", first=title, later=short_title(self.setback))
         return title
+
+
+class ServiceAvailability(NamedTuple):
+    """The totals of a service.  What the files leave open makes them ranges."""
+
+    service: str
+    incidents: int
+    downtime: Bounds
+    planned_downtime: Bounds
+    percent: tuple[float | None, float]  # the least, if known, and the most; planned downtime does not count

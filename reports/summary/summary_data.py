@@ -15,6 +15,8 @@ from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
 from reports.text.local_times import in_zone
 
+CERTAIN_TROUBLES = ("down", "runs twice", "not promoted")
+
 if TYPE_CHECKING:
     from typing_extensions import Self
 
@@ -120,3 +122,8 @@ class Summary:
     def in_local_time(self) -> "Self":
         """A copy with all times, including those in sentences, in the time zone of the cluster's logs."""
         return in_zone(self, self.zone)
+
+
+def is_state_unknown(state: ServiceState) -> bool:
+    """Return whether the files lack a complete status output that lists nodes or resources."""
+    return state.is_cut_off or not (state.has_status and (state.members.total or state.resources))

@@ -13,7 +13,11 @@ from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.text.control_characters import one_line
 from reports.text.formatting import clock_text
 from reports.timeline.affected_lanes import number_of_resources, with_members
-from reports.timeline.marks import MARK_PRIORITY
+
+# Of several marks at the same place, the one with the highest number is shown.
+MARK_PRIORITY = {
+    "failed": 9, "not-fenced": 9, "lost": 8, "fenced": 7, "quorum-lost": 6, "stopped": 4, "change": 3, "decided": 3, "cleaned": 2, "quorum": 2, "transition": 1,
+}  # fmt: skip
 
 EDGE_MARGIN = 1.2  # percent left free on both sides for marks at the very end; timeline_axis.js has the same
 OVERHANG = 0.3  # percent: a bar that goes on beyond the visible time ends this far past the edge

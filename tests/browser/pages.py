@@ -3,9 +3,10 @@
 from selenium.webdriver.common.by import By
 from selenium.webdriver.support.ui import WebDriverWait
 
+from ha_report.content.build_report import build_report
 from ha_report.masking.mask import Mask
-from reports.content.build_report import build_report
-from reports.write_report import contents_of, write_report
+from ha_report.reporting import contents_of
+from reports.write_report import write_report
 from tests.reports.incidents import VERSION
 
 

@@ -4,9 +4,9 @@ import re
 
 import pytest
 
+from ha_report.content.summary.headline import finding_verdict
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from reports.summary.headline import finding_verdict
 from tests.support.cluster_data import diagnosed
 from tests.support.small_cases import NAMES, findings_on
 

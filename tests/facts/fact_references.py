@@ -1,8 +1,8 @@
 """Checks that each sentence on what happened names its facts, and that these are in the report."""
 
+from ha_report.content.postmortem.build_postmortem import UNKNOWN_IMPACT, UNKNOWN_REPAIR
+from ha_report.content.summary.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
 from ha_report.results.finding import Aspect
-from reports.postmortem.build_postmortem import UNKNOWN_IMPACT, UNKNOWN_REPAIR
-from reports.summary.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
 from reports.timeline.affected_lanes import with_members
 
 NO_FACTS = ("decided", "transition", "stopped")  # marks that repeat a line of the scheduler

@@ -4,6 +4,7 @@ import pytest
 
 from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.operations.folded_failures import failures as failures_of
+from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
 from ha_report.history.downtime import downtime
 from ha_report.history.final_status import last_status
@@ -14,7 +15,6 @@ from ha_report.history.run_intervals import concurrent_runs
 from ha_report.history.service_state import service_state
 from ha_report.incidents.story.build_story import fact_steps
 from ha_report.placement.moves import moves
-from reports.content.build_report import build_report
 from reports.exports import report_json
 from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.excerpts import (

@@ -6,7 +6,10 @@ import pytest
 
 from tests.support.paths import ROOT
 
-FOLDERS = ("reports", *(f"ha_report/{name}" for name in ("assistant", "audit", "commands", "fleet", "placement")))
+FOLDERS = (
+    "reports",
+    *(f"ha_report/{name}" for name in ("assistant", "audit", "commands", "content", "fleet", "placement")),
+)
 WORDED_FIELDS = {"title", "cause", "sentence", "clause", "template", "rule", "symptom", "skipped"}
 STRING_TESTS = {"startswith", "endswith", "find", "partition"}
 REGEX_TESTS = {"search", "match", "fullmatch"}

@@ -3,12 +3,12 @@
 import pytest
 
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES
+from ha_report.content.node_cards import node_cards
+from ha_report.content.timeline.build_timeline import build_timeline
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.history.final_status import members_of
 from ha_report.times import SECOND, microseconds
-from reports.content.node_cards import node_cards
 from reports.timeline.affected_lanes import with_members
-from reports.timeline.build_timeline import build_timeline
 from tests.lab.truth.store import STORED
 from tests.support.cluster_data import data_of
 from tests.support.long_cases import first_is_quick

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from ha_report.content.build_report import build_report
 from ha_report.errors import DestinationExists, UserError
 from reports import write_report
-from reports.content.build_report import build_report
 from reports.exports import events_csv
 from reports.html import page
 from reports.report_folder import REPORT_FILES

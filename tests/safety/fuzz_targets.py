@@ -27,6 +27,9 @@ from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.model.core import InputFile
+from ha_report.content.build_report import build_report
+from ha_report.content.compare import compare
+from ha_report.content.event_importance import by_column
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
@@ -49,10 +52,7 @@ from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
 from parsers.text import xml_tree
 from parsers.text.dates import latest_date, utc_offset
-from reports.content.build_report import build_report
-from reports.content.event_importance import by_column
 from reports.difference import outputs as difference_outputs
-from reports.difference.compare import compare
 from reports.exports import events_csv, report_json
 from reports.html import page
 from reports.markdown import ticket

@@ -6,15 +6,11 @@ from itertools import groupby
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import time_or_end
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.operations.failure_wording import reported_reason
-from ha_report.cluster.operations.folded_failures import agent_message, lines_of_agent
-from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.facts.model import Fact, FactKind
-from ha_report.facts.of_failures import failed_facts
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.incidents.story.model import END_STEP_KINDS, FactStep, start_step_kind
 from ha_report.incidents.story.selection import FactBoundary, boundaries
+from ha_report.wording.failure_reasons import common_reason
 from ha_report.wording.statements import (
     describe_end,
     describe_recurrence,
@@ -24,7 +20,6 @@ from ha_report.wording.statements import (
 )
 from ha_report.wording.times import are_apart, time_formatter
 
-_USAGE = lazy_compile(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
 _MAX_RESTARTS = 3  # more in a row are summarised in one step
 
 
@@ -78,24 +73,3 @@ def _boundary_steps(data: ClusterData, facts: Sequence[Fact], *, is_end: bool) -
 def _without_end(fact: Fact) -> Fact:
     """Return an outage without its end, which has a step of its own."""
     return fact._replace(end=None) if fact.kind is FactKind.DOWN else fact
-
-
-def common_reason(data: ClusterData, facts: Sequence[Fact]) -> str | None:
-    """Return the reason that the agents gave for failures, if it is the same for all."""
-    if facts[0].kind is not FactKind.FAILED or facts[0].how in ("not running", "timed out"):
-        return None
-    reasons = {_reason(data, _failures_by_id(data)[fact.id]) for fact in facts}
-    return reasons.pop() if len(reasons) == 1 else None
-
-
-def _reason(data: ClusterData, failure: Failure) -> str | None:
-    reason = reported_reason(data, failure)
-    if reason and _USAGE.match(reason):
-        texts = [agent_message(event).rstrip(".") for event in lines_of_agent(data, failure)]
-        return next((text for text in reversed(texts) if text and not _USAGE.match(text)), None)
-    return reason
-
-
-@per_cluster
-def _failures_by_id(data: ClusterData) -> dict[str, Failure]:
-    return {fact.id: failure for failure, fact in failed_facts(data).items()}

@@ -7,9 +7,9 @@ import pytest
 from ha_report.cluster.changes import limits
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import CHANGED, FILE, SETTING, Change
+from ha_report.content.build_report import build_report
 from ha_report.incidents.story.build_story import fact_steps
 from ha_report.incidents.story.changes import with_change_steps
-from reports.content.build_report import build_report
 from tests.cluster.changes.logged_changes import (
     PORT,
     WEB,

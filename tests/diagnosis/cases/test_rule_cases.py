@@ -4,9 +4,9 @@ import re
 
 import pytest
 
+from ha_report.content.summary.headline import verdict_of
 from ha_report.diagnosis.engine import findings_of, rules
 from ha_report.history.service_state import service_state
-from reports.summary.headline import verdict_of
 from tests.support.cluster_data import DATA, copied, data_of, diagnosed, diagnosed_copy, errors, without_one_line
 from tests.support.each_row import by_id, for_each
 

@@ -3,8 +3,7 @@
 import pytest
 
 from ha_report.cluster.model.core import Evidence, InputFile
-from ha_report.logs.lines.quotes import CONTEXT_LINES
-from reports.content.context_lines import (
+from ha_report.content.context_lines import (
     LONGEST_NEIGHBOUR,
     ContextReader,
     TimedLine,
@@ -13,6 +12,7 @@ from reports.content.context_lines import (
     nearest_by_time,
     range_around,
 )
+from ha_report.logs.lines.quotes import CONTEXT_LINES
 from reports.content.report_data import ContextLine
 from tests.reports.incidents import BEGIN_US, START, data, event
 

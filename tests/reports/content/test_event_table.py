@@ -1,7 +1,7 @@
 import pytest
 
 from ha_report.cluster.model.core import Source
-from reports.content.event_importance import by_column, event_table, severity_of, weight_of
+from ha_report.content.event_importance import by_column, event_table, severity_of, weight_of
 from reports.content.excerpts import excerpt_of
 from tests.reports.incidents import BEGIN, BEGIN_US, FAILED_START, START, event, result
 

@@ -1,7 +1,7 @@
 from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot, Source
-from reports.content.build_report import build_report
-from reports.content.node_cards import node_cards
-from reports.summary.build_summary import group_failures
+from ha_report.content.build_report import build_report
+from ha_report.content.node_cards import node_cards
+from ha_report.content.summary.build_summary import group_failures
 from tests.reports.incidents import FAILED_START, VERSION, data, log
 
 

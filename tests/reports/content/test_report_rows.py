@@ -7,10 +7,11 @@ from pathlib import Path
 import pytest
 
 from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot
+from ha_report.content.event_importance import by_column, event_table
+from ha_report.content.node_cards import last_status_files, node_cards
 from ha_report.errors import UserError
-from reports.content.event_importance import by_column, event_table
 from reports.content.excerpts import excerpt_of, important_step_indexes
-from reports.content.node_cards import counts_by_node, counts_by_resource, last_status_files, node_cards
+from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import StoryStep
 from reports.exports.events_csv import quoted
 from reports.report_folder import check_destination, write_error

@@ -5,8 +5,9 @@ import pytest
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredResource, Version, VersionFacts
 from ha_report.cluster.model.core import ClusterFacts, FailCount, NodeState, ResourceState, Source
+from ha_report.content.compare import compare
 from reports.difference import outputs
-from reports.difference.compare import ChangedValue, compare
+from reports.difference.changes import ChangedValue
 from tests.reports.incidents import NO_ROUTE, VERSION, data
 
 LINE = Source("file", 1)

@@ -1,6 +1,6 @@
 import pytest
 
-from reports.difference.compare import ChangedValue, DiffSection, direction_of, headline, worst_first
+from reports.difference.changes import ChangedValue, DiffSection, direction_of, headline, worst_first
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,6 @@
 import re
 
-from reports.difference.compare import ChangedValue, ClusterDiff, DiffSection, Side
+from reports.difference.changes import ChangedValue, ClusterDiff, DiffSection, Side
 from reports.difference.outputs import render
 from tests.reports.html.parsed_page import Page
 

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from ha_report.cluster.model.core import Event
-from reports.content.event_importance import by_column
+from ha_report.content.event_importance import by_column
 from reports.exports.events_csv import formula_safe, render
 from tests.reports.incidents import START, event, hostile
 

@@ -9,10 +9,10 @@ import pytest
 from ha_report.cluster.changes.model import TICKET, Change
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.node_differences import MISSING, NodeDifference, NodeValue
+from ha_report.content.build_report import build_report
+from ha_report.content.event_importance import change_rows
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.results.finding import Aspect, Claim, Part, Topic
-from reports.content.build_report import build_report
-from reports.content.event_importance import change_rows
 from reports.exports import report_json
 from reports.html import page
 from reports.html.embedded_data import event_columns

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from reports.content.build_report import build_report
+from ha_report.content.build_report import build_report
 from reports.exports import report_json
 from reports.html.embedded_data import COMPRESSED, JSON, data_block, report_blocks
 from tests.reports.incidents import NO_ROUTE, START, VERSION, crowded, data, hostile, nic_none

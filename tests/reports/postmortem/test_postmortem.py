@@ -6,13 +6,13 @@ from collections import defaultdict
 import pytest
 
 from ha_report import demo
+from ha_report.content.build_report import build_report
+from ha_report.content.postmortem.blocks import MAX_ITEMS, bullets
+from ha_report.content.postmortem.build_postmortem import MAX_LINES
 from ha_report.history.time_bounds import Bounds
 from ha_report.results.finding import Aspect, Basis, Claim, Part
 from ha_report.wording.times import for_how_long
-from reports.content.build_report import build_report
 from reports.postmortem.as_markdown import render
-from reports.postmortem.blocks import MAX_ITEMS, bullets
-from reports.postmortem.build_postmortem import MAX_LINES
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, report_of, result
 from tests.support.paths import ROOT

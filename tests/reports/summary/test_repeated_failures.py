@@ -1,4 +1,4 @@
-from reports.summary.build_summary import group_failures
+from ha_report.content.summary.build_summary import group_failures
 from tests.reports.incidents import FAILED_START, repeating
 
 

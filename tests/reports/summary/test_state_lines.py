@@ -8,13 +8,13 @@ import re
 import pytest
 
 from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot
+from ha_report.content.build_report import build_report
+from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.history.final_status import Members, NodeOutage
 from ha_report.history.service_state import Outage, ServiceState
 from ha_report.wording.times import duration_text
-from reports.content.build_report import build_report
 from reports.html.page import render
 from reports.markdown import ticket
-from reports.summary.state_lines import state_lines_of
 from reports.terminal import full_view
 from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, data, event, log, nic_none
 

@@ -7,9 +7,9 @@ from datetime import timedelta, timezone
 
 import pytest
 
+from ha_report.content.build_report import build_report
 from ha_report.translation import Phrase, with_words
 from ha_report.wording.phrases import format_date_time, format_time
-from reports.content.build_report import build_report
 from reports.exports import report_json
 from reports.html.markup import phrase
 from reports.html.page import render

@@ -6,10 +6,10 @@ from datetime import timedelta
 import pytest
 
 from ha_report.cluster.model.core import InputFile
-from reports.content.build_report import build_report
+from ha_report.content.build_report import build_report
+from ha_report.content.timeline import density as density_module
+from ha_report.content.timeline.density import BINS, MAX_FINELY_COUNTED_LOGS, density_of
 from reports.html.page import render
-from reports.timeline import density as density_module
-from reports.timeline.density import BINS, MAX_FINELY_COUNTED_LOGS, density_of
 from reports.timeline.layout import ERRORS_HEIGHT, GAP, TimelineLayout
 from tests.reports.incidents import BEGIN, BEGIN_US, VERSION, data, event, nic_none
 

@@ -5,13 +5,13 @@ from datetime import timedelta
 import pytest
 
 from ha_report.cluster.model.core import NodeState, ResourceState, Source
+from ha_report.content.timeline.build_timeline import merge_bars
+from ha_report.content.timeline.marks import MAX_TRANSITIONS, failure_marks, merge_marks, node_marks, transition_marks
+from ha_report.content.timeline.node_lanes import log_gap_bars, node_bars, node_spans
+from ha_report.content.timeline.resource_lanes import outage_bars, subtract_bars
 from ha_report.history.periods import history_of
 from reports.content.report_data import Bar, Mark
 from reports.timeline.affected_lanes import with_members
-from reports.timeline.build_timeline import merge_bars
-from reports.timeline.marks import MAX_TRANSITIONS, failure_marks, merge_marks, node_marks, transition_marks
-from reports.timeline.node_lanes import log_gap_bars, node_bars, node_spans
-from reports.timeline.resource_lanes import outage_bars, subtract_bars
 from tests.reports.incidents import BEGIN, BEGIN_US, FAILED_START, NO_ROUTE, START, data, event, log
 from tests.reports.timeline.timelines import bar, kinds, node, second, start, stop, timeline_of
 

@@ -4,11 +4,10 @@ from dataclasses import replace
 import pytest
 
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
-from reports.content.build_report import build_report
+from ha_report.content.build_report import build_report
 from reports.content.report_data import Bar, Lane, Mark
 from reports.html.page import render
-from reports.timeline.layout import TimelineLayout, duration_text, ticks
-from reports.timeline.marks import MARK_PRIORITY
+from reports.timeline.layout import MARK_PRIORITY, TimelineLayout, duration_text, ticks
 from tests.facts.fact_references import NO_FACTS
 from tests.reports.incidents import (
     BEGIN,

@@ -1,7 +1,7 @@
 from datetime import timedelta
 
 from ha_report.cluster.model.core import NodeState
-from reports.content.build_report import build_report
+from ha_report.content.build_report import build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH
 from reports.timeline import terminal_plot

@@ -86,7 +86,7 @@ def _fencing_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[Stat
 def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
     names = [name for name in _promoted_resources(data) if _lacks_replica(data, name)]
     if has_hana(data):
-        from reports.summary.hana_takeover import takeover_lines  # noqa: PLC0415 - only for HANA
+        from ha_report.content.summary.hana_takeover import takeover_lines  # noqa: PLC0415 - only for HANA
 
         lines = takeover_lines(data, names)
         yield from lines.values()

@@ -4,6 +4,12 @@ from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import FailedOperation, base_name
+from ha_report.content.node_cards import node_names
+from ha_report.content.summary.headline import verdict_of
+from ha_report.content.summary.healthy_headline import has_logs
+from ha_report.content.summary.remaining_risks import other_causes, remaining_risk_lines
+from ha_report.content.summary.state_lines import state_lines_of
+from ha_report.content.summary.told_incident import incident_verdict, told_incident
 from ha_report.history.last_state import is_down_now, resource_location
 from ha_report.history.service_state import ServiceState, down_resources
 from ha_report.incidents.model import Incident
@@ -12,13 +18,7 @@ from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.placement.intended_stops import present_state
 from ha_report.results.finding import Finding
 from ha_report.times import utc
-from reports.content.node_cards import node_names
-from reports.summary.headline import verdict_of
-from reports.summary.healthy_headline import has_logs
-from reports.summary.remaining_risks import other_causes, remaining_risk_lines
-from reports.summary.state_lines import state_lines_of
 from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
-from reports.summary.told_incident import incident_verdict, told_incident
 
 
 def build_summary(
@@ -37,7 +37,7 @@ def build_summary(
         findings = findings_in(data, findings, chosen)
     summary = base_summary(data, findings, version, chosen)
     if quotes:
-        from reports.findings.proof_lines import proofs_of  # noqa: PLC0415 - a plugin quotes no line
+        from ha_report.content.proof_lines import proofs_of  # noqa: PLC0415 - a plugin quotes no line
 
         summary.proofs = proofs_of(data, findings, summary.verdict)
     return in_original_lines(summary, data.line_maps)

@@ -5,12 +5,16 @@ from datetime import timedelta
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import LONG_AGO
+from ha_report.content.summary.healthy_headline import (
+    fail_count_sentences,
+    no_failure_verdict,
+    snapshot_problem_sentences,
+)
 from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state import ServiceState
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.times import instant
-from reports.summary.healthy_headline import fail_count_sentences, no_failure_verdict, snapshot_problem_sentences
 from reports.summary.summary_data import FailureGroup, Verdict
 
 
@@ -29,7 +33,7 @@ def verdict_of(
     explained = {(finding.resource, finding.node) for finding in (*old_records, *outdated)}
     current = [group for group in failure_groups if (group.first.resource, group.first.node) not in explained]
     if current:
-        from reports.summary.unexplained_headline import failures_verdict  # noqa: PLC0415 - a rule nearly always has a finding
+        from ha_report.content.summary.unexplained_headline import failures_verdict  # noqa: PLC0415 - a rule nearly always has a finding
 
         return failures_verdict(data, current)
     problems = [*snapshot_problem_sentences(data), *fail_count_sentences(data, explained)]

@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.content.postmortem.blocks import bullets, paragraph
+from ha_report.content.postmortem.scope import PostmortemScope
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.results.finding import Aspect, Finding
 from ha_report.results.trouble_evidence import Clue
@@ -10,8 +12,6 @@ from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from ha_report.wording.times import time_formatter
 from reports.content.report_data import PostmortemBlock
-from reports.postmortem.blocks import bullets, paragraph
-from reports.postmortem.scope import PostmortemScope
 
 _CLUES_OF_A_PART = 2
 _LONGEST_CLUE = 240  # characters; a longer one is left out, as masking would not recognise half a secret

@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.nodes.drbd_status import devices_in_sync
+from ha_report.content.summary.state_lines import count_lines
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import stopped_everywhere
@@ -18,7 +19,6 @@ from ha_report.results.finding import Aspect, Finding, Topic
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import labelled_parts
-from reports.summary.state_lines import count_lines
 from reports.summary.summary_data import Verdict
 from reports.text.formatting import list_text, window_text
 
@@ -70,7 +70,7 @@ def no_failure_verdict(
 
 
 def _severity_counts(data: ClusterData) -> Counter[str]:
-    from reports.content.event_importance import event_table_of  # noqa: PLC0415 - the short outputs need no events for other headlines
+    from ha_report.content.event_importance import event_table_of  # noqa: PLC0415 - the short outputs need no events for other headlines
 
     return Counter(event_table_of(data).severity)
 

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.facts.all_facts import facts_during
@@ -12,16 +11,7 @@ from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import service_of, services_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.service_downtime import services_without_downtime
-
-
-class ServiceAvailability(NamedTuple):
-    """The totals of a service.  What the files leave open makes them ranges."""
-
-    service: str
-    incidents: int
-    downtime: Bounds
-    planned_downtime: Bounds
-    percent: tuple[float | None, float]  # the least, if known, and the most; planned downtime does not count
+from reports.incident_list.model import ServiceAvailability
 
 
 def covered_period(data: ClusterData, asked: Window) -> tuple[int, int] | None:

@@ -6,8 +6,8 @@ from datetime import timedelta
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence, FailedOperation
 from ha_report.cluster.time_tolerances import ROUNDING, USUAL_AGENT_RUN
+from ha_report.content.event_importance import event_table_of
 from ha_report.translation import Phrase
-from reports.content.event_importance import event_table_of
 from reports.content.event_table import EventRow, EventTable
 from reports.summary.summary_data import FailureGroup, Verdict
 from reports.text.formatting import message_text, operation_text, result_text

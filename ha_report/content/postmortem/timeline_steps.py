@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import group_of
+from ha_report.content.postmortem.scope import PostmortemScope
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.incidents.story.model import FactStep
 from ha_report.wording.statements import Statement, describe_start, displayed_time
-from reports.postmortem.scope import PostmortemScope
 
 
 def condensed(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[FactStep]:

@@ -7,6 +7,8 @@ from ha_report.cluster.changes.model import CHANGED, COMMAND, CONFIGURATION_KIND
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import BRIEF_OUTAGE, RECENT_COMMAND, ROUNDING
+from ha_report.content.postmortem.scope import PostmortemScope
+from ha_report.content.postmortem.timeline_steps import condensed
 from ha_report.facts.all_facts import facts_following
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES
 from ha_report.facts.lasting_facts import facts_at_end
@@ -19,8 +21,6 @@ from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
-from reports.postmortem.scope import PostmortemScope
-from reports.postmortem.timeline_steps import condensed
 
 _INTERNAL_KINDS = (FactKind.DC, FactKind.BANNED, FactKind.DEVICE_TRIED, FactKind.UNSEEN)
 _CLUSTER_TOOL = lazy_compile(r" sudo (?:crm|pcs|cibadmin|stonith_admin)")

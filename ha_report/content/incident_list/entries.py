@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.content.summary.told_incident import initial_finding, leading_finding, opening_statement, setback_finding
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import FactKind
@@ -18,7 +19,6 @@ from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_end, describe_start
 from reports.incident_list.model import IncidentEntry
-from reports.summary.told_incident import initial_finding, leading_finding, opening_statement, setback_finding
 
 MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
 

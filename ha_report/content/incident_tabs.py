@@ -4,6 +4,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.content.postmortem.build_postmortem import postmortem_of
+from ha_report.content.summary.build_summary import state_lines_for
+from ha_report.content.summary.told_incident import incident_verdict, leading_finding
 from ha_report.evidence.gather import with_evidence
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.story.model import FactStep
@@ -11,9 +14,6 @@ from ha_report.incidents.story.outdated import is_older_than_logs
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.results.finding import Finding
 from reports.content.report_data import IncidentTab, Report
-from reports.postmortem.build_postmortem import postmortem_of
-from reports.summary.build_summary import state_lines_for
-from reports.summary.told_incident import incident_verdict, leading_finding
 
 MAX_TABS = 20  # the latest; `analyze --incident` reports on any other
 

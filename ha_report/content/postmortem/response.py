@@ -4,6 +4,9 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.changes.model import COMMAND
 from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB
+from ha_report.content.postmortem.blocks import bullets, paragraph
+from ha_report.content.postmortem.scope import PostmortemScope
+from ha_report.content.postmortem.timeline_steps import arrival_statement
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES, TRANSFERS
 from ha_report.facts.lasting_facts import ids_of
@@ -16,9 +19,6 @@ from ha_report.wording.statements import Statement, describe_start, statement_of
 from ha_report.wording.times import time_formatter
 from reports.content.report_data import PostmortemBlock
 from reports.incident_list.entry_texts import phase_texts
-from reports.postmortem.blocks import bullets, paragraph
-from reports.postmortem.scope import PostmortemScope
-from reports.postmortem.timeline_steps import arrival_statement
 
 _RUN_KINDS = (FactKind.RAN, FactKind.PROMOTED, FactKind.DOWN, *TRANSFERS)
 _DONE_BY_PEOPLE = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCING_CONFIRMED)

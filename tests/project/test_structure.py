@@ -1,6 +1,7 @@
-"""Imports point down: a package imports what stands below it in LAYERS, and nothing of its own row.  No modules import each other."""
+"""Rules for the structure of the code that the layers in .importlinter cannot express."""
 
 import ast
+import pkgutil
 import re
 from collections import Counter, defaultdict
 from functools import cache
@@ -9,52 +10,6 @@ import pytest
 
 from tests.project.product_modules import SOURCES, module_of
 from tests.support.paths import ROOT
-
-# From the bottom up.  The most specific name counts: ha_report.cluster is not ha_report.
-LAYERS = (
-    ("ha_report",),
-    (
-        "ha_report.errors",
-        "ha_report.times",
-        "ha_report.translation",
-        "ha_report.processes",
-        "ha_report.interpolation",
-    ),
-    ("ha_report.files",),
-    ("ha_report.cluster", "ha_report.demo", "ha_report.knowledge"),
-    ("ha_report.placement",),
-    ("ha_report.incidents",),
-    ("ha_report.diagnosis", "parsers", "collectors", "reports"),
-    ("ha_report.open_sources", "ha_report.audit", "ha_report.masking"),
-    ("ha_report.reading", "ha_report.page_logs", "ha_report.validate_symptom_file"),
-    ("ha_report.notebook", "ha_report.reporting"),
-    ("ha_report.fleet",),
-    ("ha_report.assistant",),
-    ("ha_report.commands",),
-    ("ha_report.__main__",),
-)
-# The same inside the diagnosis; each folder of rules stands by itself.
-DIAGNOSIS = (
-    ("advice", "claim_subjects"),
-    ("rule_definition",),
-    ("investigation",),
-    ("reason_chain", "checks"),
-    ("impact",),
-    ("findings",),
-    ("claims", *(f"rules.{path.parent.name}" for path in ROOT.glob("ha_report/diagnosis/rules/*/__init__.py"))),
-    ("rules",),
-    ("engine",),
-    ("chosen_cluster", "why", "rule_summaries", "trace"),
-)
-INSIDE = {f"ha_report.diagnosis.{name}": height for height, names in enumerate(DIAGNOSIS) for name in names}
-HEIGHTS = {name: height for height, names in enumerate(LAYERS) for name in names}
-
-
-def layer_of(module, heights):
-    """Return the longest name in `heights` that `module` is or lies in; None for other people's packages."""
-    parts = module.split(".")
-    names = (".".join(parts[:length]) for length in range(len(parts), 0, -1))
-    return next((name for name in names if name in heights), None)
 
 
 @cache
@@ -69,25 +24,9 @@ def imports_of(source):
     return names
 
 
-def wrong_imports(module, source):
-    return [name for name in imports_of(source) if any(points_up(module, name, each) for each in (HEIGHTS, INSIDE))]
-
-
-def points_up(module, imported, heights):
-    layer, other = layer_of(module, heights), layer_of(imported, heights)
-    return layer and other and other != layer and heights[other] >= heights[layer]
-
-
-def test_each_part_of_the_diagnosis_has_a_layer():
-    modules = (module_of(path) for path in SOURCES if path.name != "__init__.py")
-    inside = (module for module in modules if module.startswith("ha_report.diagnosis."))
-    assert [module for module in inside if layer_of(module, INSIDE) is None] == []
-
-
-def test_imports_point_down():
-    wrong = {module_of(path): wrong_imports(module_of(path), path.read_text()) for path in SOURCES}
-    assert len(wrong) > 100
-    assert {module: names for module, names in wrong.items() if names} == {}
+def test_each_part_of_the_main_package_has_a_layer():
+    parts = {module.name for module in pkgutil.iter_modules([str(ROOT / "ha_report")])} - {"_version"}
+    assert parts - set(re.findall(r"ha_report\.(\w+)", (ROOT / ".importlinter").read_text())) == set()
 
 
 def cycles_in(imports):
@@ -125,22 +64,6 @@ def test_no_module_has_more_than_400_lines():
         path for folder in ("tests", "benchmarks", "installers", "tools") for path in (ROOT / folder).rglob("*.py")
     ]
     assert [path for path in (*SOURCES, *others) if path.read_bytes().count(b"\n") > 400] == []
-
-
-@pytest.mark.parametrize(
-    ("module", "source"),
-    [
-        ("ha_report.cluster.model.core", "from ha_report.diagnosis import engine"),
-        ("ha_report.placement.model", "from ha_report.diagnosis.advice import start"),
-        ("ha_report.diagnosis.claims.ranking", "from ha_report.diagnosis.rules.nodes import lost_nodes"),
-        ("ha_report.diagnosis.rules.nodes.lost_nodes", "from ha_report.diagnosis.rules.network import split_brain"),
-        ("parsers.read", "from collectors.archives.unpack import unpack"),
-        ("parsers.status.text", "def read():\n    import ha_report.commands.main"),
-        ("ha_report.diagnosis.rules.nodes.lost_nodes", "from reports import terminal"),
-    ],
-)
-def test_a_wrong_import_is_found(module, source):
-    assert len(wrong_imports(module, source)) == 1
 
 
 TIME_FORMATS = {"format_time", "format_date_time", "TimeWord", "strftime", "isoformat"}

@@ -6,6 +6,13 @@ from ha_report.cluster.changes.model import TICKET
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.time_order import known_times
+from ha_report.content.postmortem import impact
+from ha_report.content.postmortem.blocks import bullets, paragraph
+from ha_report.content.postmortem.cause import as_sentence, cause_blocks, has_cause
+from ha_report.content.postmortem.internal_details import without_user_names
+from ha_report.content.postmortem.response import response_sections
+from ha_report.content.postmortem.scope import PostmortemScope
+from ha_report.content.postmortem.sequence import relevant_steps
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.lasting_facts import facts_at_end, ongoing_facts_of_services
 from ha_report.facts.model import FactKind, order_of
@@ -24,13 +31,6 @@ from ha_report.wording.statements import (
 from ha_report.wording.times import time_formatter
 from reports.content.excerpts import important_step_indexes, story_step
 from reports.content.report_data import Postmortem, PostmortemBlock, Report
-from reports.postmortem import impact
-from reports.postmortem.blocks import bullets, paragraph
-from reports.postmortem.cause import as_sentence, cause_blocks, has_cause
-from reports.postmortem.internal_details import without_user_names
-from reports.postmortem.response import response_sections
-from reports.postmortem.scope import PostmortemScope
-from reports.postmortem.sequence import relevant_steps
 
 MAX_LINES = 14  # of the timeline
 UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")

@@ -46,10 +46,6 @@ _MARK_KINDS = {
 }  # fmt: skip
 _ONSETS_WITHOUT_LOSS = {onset.value for onset in (Onset.REQUEST, Onset.FENCED, Onset.LEFT, Onset.UNKNOWN)}
 
-# Of several marks at the same place, the one with the highest number is shown.
-MARK_PRIORITY = {
-    "failed": 9, "not-fenced": 9, "lost": 8, "fenced": 7, "quorum-lost": 6, "stopped": 4, "change": 3, "decided": 3, "cleaned": 2, "quorum": 2, "transition": 1,
-}  # fmt: skip
 _ROLE = lazy_compile(
     r"\b(?:Started|Stopped|Promoted|Unpromoted|Master|Slave) (?=\S)"
 )  # "Started node01 -> node02" in Pacemaker 1.0

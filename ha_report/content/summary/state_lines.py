@@ -7,6 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_GATHERING
+from ha_report.content.summary.past_outages import recovered_lines
 from ha_report.facts.all_facts import facts_of, facts_of_node
 from ha_report.facts.lasting_facts import (
     facts_at_end,
@@ -29,8 +30,7 @@ from ha_report.wording.times import (
     since_phrase,
     time_formatter,
 )
-from reports.summary.past_outages import recovered_lines
-from reports.summary.summary_data import StateLine
+from reports.summary.summary_data import CERTAIN_TROUBLES, StateLine, is_state_unknown
 from reports.text.formatting import list_text
 
 LABELS = {
@@ -40,7 +40,6 @@ LABELS = {
     "not monitored": Phrase("May be down, not monitored"),
     "unsure": Phrase("May be down"),
 }
-CERTAIN_TROUBLES = ("down", "runs twice", "not promoted")
 MAX_NAMES_WITH_TIMES = 3
 _FACT_KINDS_BY_TROUBLE = {
     "down": (FactKind.DOWN,),
@@ -204,11 +203,6 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
     else:
         yield StateLine("good", nothing_down_text(state, is_sure=is_sure), None, _running_fact_ids(data))
-
-
-def is_state_unknown(state: ServiceState) -> bool:
-    """Return whether the files lack a complete status output that lists nodes or resources."""
-    return state.is_cut_off or not (state.has_status and (state.members.total or state.resources))
 
 
 def nothing_down_text(state: ServiceState, *, is_sure: bool) -> str:

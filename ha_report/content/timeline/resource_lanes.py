@@ -15,13 +15,13 @@ from typing import Any, NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
 from ha_report.cluster.model.core import base_name
+from ha_report.content.timeline.node_lanes import Lines
 from ha_report.facts.corrected_runs import corrected_downtimes, corrected_run_intervals
 from ha_report.history.downtime import gaps_of
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods
 from ha_report.times import instant
 from reports.content.report_data import Bar, Lane, Mark
-from reports.timeline.node_lanes import Lines
 
 RunsByResource = Mapping[str, Sequence[RunInterval]]  # by resource
 

@@ -15,20 +15,10 @@ from ha_report.cluster.event_lookups import events_at
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.partitions import Partition, partitions
 from ha_report.cluster.time_tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
-from ha_report.facts.network_episodes import fact_of_partition
-from ha_report.history.model import Span
-from ha_report.history.periods import history_of
-from ha_report.history.run_intervals import all_run_intervals
-from ha_report.numerals import natural_sort_key
-from ha_report.times import instant, microseconds, utc
-from ha_report.wording.phrases import listed
-from reports.content.event_importance import event_table_of
-from reports.content.report_data import Bar, Lane, Mark, Timeline
-from reports.text.formatting import message_text
-from reports.timeline.affected_lanes import split_off_quiet_lanes, with_members
-from reports.timeline.bar_facts import with_facts
-from reports.timeline.density import density_of
-from reports.timeline.marks import (
+from ha_report.content.event_importance import event_table_of
+from ha_report.content.timeline.bar_facts import with_facts
+from ha_report.content.timeline.density import density_of
+from ha_report.content.timeline.marks import (
     LONGEST_QUOTE,
     change_marks,
     cleanup_marks,
@@ -38,8 +28,18 @@ from reports.timeline.marks import (
     node_marks,
     transition_marks,
 )
-from reports.timeline.node_lanes import Lines, dated_periods, log_gap_bars, node_bars, node_spans
-from reports.timeline.resource_lanes import LaneData, outage_bars, resource_lanes
+from ha_report.content.timeline.node_lanes import Lines, dated_periods, log_gap_bars, node_bars, node_spans
+from ha_report.content.timeline.resource_lanes import LaneData, outage_bars, resource_lanes
+from ha_report.facts.network_episodes import fact_of_partition
+from ha_report.history.model import Span
+from ha_report.history.periods import history_of
+from ha_report.history.run_intervals import all_run_intervals
+from ha_report.numerals import natural_sort_key
+from ha_report.times import instant, microseconds, utc
+from ha_report.wording.phrases import listed
+from reports.content.report_data import Bar, Lane, Mark, Timeline
+from reports.text.formatting import message_text
+from reports.timeline.affected_lanes import split_off_quiet_lanes, with_members
 
 UNNAMED_NODES = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
 MAX_BARS = 3_000

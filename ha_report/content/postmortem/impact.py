@@ -5,6 +5,8 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
+from ha_report.content.postmortem.scope import PostmortemScope
+from ha_report.content.summary.healthy_headline import has_logs
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -18,8 +20,6 @@ from ha_report.wording.slots import Slots
 from ha_report.wording.statements import Statement, describe_facts, statement_of
 from ha_report.wording.times import since_phrase, time_formatter, when_phrase
 from reports.incident_list.entry_texts import for_length, including_planned_stop
-from reports.postmortem.scope import PostmortemScope
-from reports.summary.healthy_headline import has_logs
 
 _NOT_OVER = Phrase("The outage is not over")
 

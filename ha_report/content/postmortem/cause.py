@@ -2,15 +2,15 @@
 
 from collections.abc import Iterator
 
+from ha_report.content.postmortem.blocks import paragraph
+from ha_report.content.postmortem.internal_details import without_source_location
+from ha_report.content.postmortem.observations import last_action_blocks, observation_blocks
+from ha_report.content.postmortem.scope import PostmortemScope
+from ha_report.content.summary.told_incident import cause_key, setback_finding
 from ha_report.facts.model import FactKind
 from ha_report.results.finding import Aspect, Basis, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
-from reports.postmortem.blocks import paragraph
-from reports.postmortem.internal_details import without_source_location
-from reports.postmortem.observations import last_action_blocks, observation_blocks
-from reports.postmortem.scope import PostmortemScope
-from reports.summary.told_incident import cause_key, setback_finding
 
 MAX_DETAILS = 4  # sentences
 MAX_OTHER_CAUSES = 2

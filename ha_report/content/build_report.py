@@ -9,6 +9,16 @@ from ha_report.cluster.changes.limits import notes_on_limits
 from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.model.core import NodeState, Source
 from ha_report.cluster.nodes.node_differences import differences_of
+from ha_report.content.configuration_table import settings_of
+from ha_report.content.context_lines import line_contexts
+from ha_report.content.event_importance import change_rows, event_table_of, quoted_rows
+from ha_report.content.incident_list.entries import incident_entries
+from ha_report.content.kernel_lines import kernel_lines
+from ha_report.content.node_cards import node_cards
+from ha_report.content.proof_lines import proofs_of
+from ha_report.content.summary.build_summary import base_summary, group_failures
+from ha_report.content.summary.headline import older_failures
+from ha_report.content.timeline.build_timeline import build_timeline
 from ha_report.evidence.gather import with_evidence
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
@@ -19,19 +29,9 @@ from ha_report.incidents.story.model import FactStep
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.incidents.their_findings import findings_in
 from ha_report.logs.lines.line_map import in_original_lines
-from reports.content.configuration_table import settings_of
-from reports.content.context_lines import line_contexts
-from reports.content.event_importance import change_rows, event_table_of, quoted_rows
 from reports.content.excerpts import excerpt_of, story_step
-from reports.content.kernel_lines import kernel_lines
-from reports.content.node_cards import node_cards
 from reports.content.report_data import Excerpt, Placement, Report, Timeline
-from reports.findings.proof_lines import proofs_of
-from reports.incident_list.entries import incident_entries
 from reports.incident_list.model import IncidentEntry
-from reports.summary.build_summary import base_summary, group_failures
-from reports.summary.headline import older_failures
-from reports.timeline.build_timeline import build_timeline
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -61,8 +61,8 @@ def build_report(
     `findings` are ranked with the root cause first. `answers` say where each resource may run.
     With `chosen`, it has only the findings of that incident.
     """
-    from reports.content.incident_tabs import other_tabs, with_evidence_for_tabs  # noqa: PLC0415 - a terminal shows none
-    from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
+    from ha_report.content.incident_tabs import other_tabs, with_evidence_for_tabs  # noqa: PLC0415 - a terminal shows none
+    from ha_report.content.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
     shown = with_evidence_for_tabs(data, with_evidence(data, _shown_findings(data, findings, chosen)))
     story_steps = with_change_steps(data, fact_steps(data))
@@ -76,7 +76,7 @@ def build_report(
     )
     report.downtime, report.facts = tuple(downtimes_in_window(data)), facts_in_window(data)
     if has_hana(data):
-        from reports.content.hana_periods import hana_periods  # noqa: PLC0415 - only for HANA
+        from ha_report.content.hana_periods import hana_periods  # noqa: PLC0415 - only for HANA
 
         report.hana_periods = tuple(hana_periods(data))
     report.settings, report.changes = settings_of(data), changes_of(data)

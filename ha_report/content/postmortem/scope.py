@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
+from ha_report.content.summary.told_incident import initial_finding
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import OUTAGES, with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -17,7 +18,6 @@ from ha_report.incidents.model import Incident
 from ha_report.results.finding import Aspect, Finding, Part, Topic
 from ha_report.times import microseconds
 from reports.content.report_data import Report
-from reports.summary.told_incident import initial_finding
 
 _TROUBLE_KINDS = (
     FactKind.FAILED,

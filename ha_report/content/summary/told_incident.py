@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.content.summary.headline import finding_verdict
 from ha_report.facts.model import FactKind
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import course_of
@@ -12,7 +13,6 @@ from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Basis, Depth, Finding, Topic
 from ha_report.translation import Phrase
 from ha_report.wording.statements import Statement, describe_start
-from reports.summary.headline import finding_verdict
 from reports.summary.summary_data import Verdict
 
 

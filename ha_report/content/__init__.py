@@ -1,0 +1,1 @@
+"""Chooses what a report shows, as the plain data that `reports` lays out."""

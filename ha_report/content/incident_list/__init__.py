@@ -1,0 +1,1 @@
+"""Builds the rows of `list`, and its totals."""

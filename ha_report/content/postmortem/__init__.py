@@ -1,0 +1,1 @@
+"""Retells the account of one incident for a customer or a manager."""

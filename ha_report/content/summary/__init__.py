@@ -1,0 +1,1 @@
+"""Chooses the state lines and the headline."""

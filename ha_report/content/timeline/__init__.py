@@ -1,0 +1,1 @@
+"""Builds the lanes and marks of the timeline."""
