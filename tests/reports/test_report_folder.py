@@ -7,6 +7,7 @@ import pytest
 
 from ha_report.content.build_report import build_report
 from ha_report.errors import DestinationExists, UserError
+from ha_report.reporting import contents_of
 from reports import write_report
 from reports.exports import events_csv
 from reports.html import page
@@ -16,7 +17,7 @@ from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
 
 def written(dest, data=None, *, force=False):
     data = data or nic_none()
-    contents = write_report.contents_of(data, build_report(data, [NO_ROUTE], version=VERSION))
+    contents = contents_of(data, build_report(data, [NO_ROUTE], version=VERSION))
     return write_report.write_report(contents, dest, force=force)
 
 
