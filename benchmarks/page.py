@@ -24,8 +24,8 @@ from ha_report.cluster.model.core import Event  # noqa: E402 -- as above
 from ha_report.content.build_report import build_report  # noqa: E402 -- as above
 from reports.html import page as html  # noqa: E402 -- as above
 from tests.browser.driver import started  # noqa: E402 -- as above
-from tests.reports.incidents import START, crowded, data, event  # noqa: E402 -- as above
-from tests.reports.timeline.long_incidents import months  # noqa: E402 -- as above
+from tests.reports.sample_data import START, cluster_data, crowded, event  # noqa: E402 -- as above
+from tests.reports.timeline.long_histories import months  # noqa: E402 -- as above
 
 MEGABYTE = 1_000_000
 ROUNDS = 3  # the best of them counts: a busy machine says nothing of the program
@@ -62,8 +62,10 @@ requestAnimationFrame(() => requestAnimationFrame(() => arguments[0](performance
 
 
 def varied(number: int) -> ClusterData:
-    """Return an incident of `number` events, nearly no two of which read the same."""
-    return data([event_number(count) for count in range(number)], failed_operations=crowded(2).failed_operations)
+    """Return cluster data with `number` events, nearly no two of which read the same."""
+    return cluster_data(
+        [event_number(count) for count in range(number)], failed_operations=crowded(2).failed_operations
+    )
 
 
 def event_number(count: int) -> Event:

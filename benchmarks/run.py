@@ -36,7 +36,7 @@ NAIVE_BYTES = 20 << 20  # read by naive Python, which takes as long for each meg
 # Reads as `analyze` does, up to the table of all events, and writes no page.
 READS = (
     "import sys; from ha_report.reading import read_cluster_data\n"
-    "with read_cluster_data(sys.argv[1:], None, print) as (incident, _): print(len(incident.event_rows))"
+    "with read_cluster_data(sys.argv[1:], None, print) as (data, _): print(len(data.event_rows))"
 )
 FILES, FILE_BYTES = (1, 10, 40), 10 << 20
 DEMO = ROOT / "ha_report/demo/nic"

@@ -1,4 +1,4 @@
-"""Incidents as DataFrames, for Python and notebooks: `ha_report.load`.  docs/python.md has examples."""
+"""Cluster data as DataFrames, for Python and notebooks: `ha_report.load`.  docs/python.md has examples."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ _FACT_COLUMNS = [
 
 @dataclass(frozen=True)
 class Loaded:
-    """An incident and its findings; each table is a DataFrame, with times in UTC."""
+    """A cluster's data and findings; each table is a DataFrame, with times in UTC."""
 
     incident: ClusterData  # the input of the diagnosis; its archives are closed
     conclusions: tuple[Finding, ...]  # the root cause first
@@ -172,7 +172,7 @@ def load(
     knowledge: str | PathLike[str] | None = None,
     cluster: str | None = None,
 ) -> Loaded:
-    """Read sources of one incident: bundles, directories, logs, snapshots.
+    """Read sources of one cluster: bundles, directories, logs, snapshots.
 
     Times without a zone are in `timezone`.  `begin` and `end` work like --from and --to: "14:00", "2d", ISO 8601.
     `knowledge` is a directory of symptom files, like --knowledge.  `cluster` selects one of several clusters by its

@@ -1,4 +1,4 @@
-"""Reads the user's sources into one incident, and reports missing and unreadable files."""
+"""Reads the user's sources into one `ClusterData`, and reports missing and unreadable files."""
 
 import os
 from collections.abc import Callable, Iterator, Sequence
@@ -67,7 +67,7 @@ def read_cluster_data(
     on_open: Callable[[Sequence[tuple[Path, str]]], None] | None = None,
     converts_journals: bool = True,
 ) -> Iterator[tuple[ClusterData, list[str]]]:
-    """Yield the incident in `sources`, and a message for each part that could not be read.
+    """Yield the cluster data in `sources`, and a message for each part that could not be read.
 
     Unpacked archives, and what pipes contained, are kept until the context ends, so that lines can be quoted.  A pipe is
     standard input (the source `-`) or a shell's `<(...)`.

@@ -1,4 +1,4 @@
-"""Diagnoses an incident, builds its report and masks the result."""
+"""Diagnoses a cluster, builds its report and masks the result."""
 
 from ha_report import __version__
 from ha_report.cluster.cluster_data import ClusterData
@@ -17,7 +17,7 @@ from reports.write_report import ReportContents
 def report_on(
     data: ClusterData, mask: Mask | None = None, chosen: Incident | None = None, logs: str = "incidents"
 ) -> ReportContents:
-    """Return the contents of a report, by default without secrets; the files of the incident must be open.
+    """Return the contents of a report, by default without secrets; the files of `data` must be open.
 
     `logs` says which lines the page holds: "none", those around "incidents", or "all".
     """

@@ -1,1 +1,1 @@
-"""Converts an incident to plain data, and renders that as HTML, Markdown, JSON, CSV and terminal text."""
+"""Converts the cluster data to a report, and renders that as HTML, Markdown, JSON, CSV and terminal text."""

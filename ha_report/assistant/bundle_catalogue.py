@@ -14,10 +14,10 @@ from reports.text.control_characters import encodable
 
 
 def choices_in(sources: Sequence[str], *, anonymous: bool) -> dict[str, list[str]]:
-    """Return the sources of each incident by its name.
+    """Return the sources of each bundle by its name.
 
     A folder of several bundles offers each bundle, and also all of them together, since they may come from the nodes
-    of one cluster.  All other sources form one incident, as for `show`.
+    of one cluster.  All other sources are read together, as for `show`.
     """
     bundles_by_source = {source: list(bundles_at(Path(source))) for source in sources}
     folders = [source for source in bundles_by_source if len(bundles_by_source[source]) > 1]

@@ -43,7 +43,7 @@ class BundleOptions(NamedTuple):
 
 @dataclass(eq=False)
 class OpenBundle:
-    """One incident and its files; everything except `incident` is masked.
+    """A cluster's data and its files; everything except `data` is masked.
 
     A caller's arguments are never masked, since that would confirm a guessed secret.
     """

@@ -1,1 +1,1 @@
-"""The data model of one cluster's incident: events, operations, history, nodes, fencing and configuration."""
+"""The data model of one cluster: events, operations, history, nodes, fencing and configuration."""

@@ -1,4 +1,4 @@
-"""Builds the incident from the rows that the parsers made."""
+"""Builds the cluster data from the rows that the parsers made."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -32,7 +32,7 @@ _DC_ONLY_EVENT_KINDS = {"dc-takeover", "transition-ended", "transition-calculate
 
 
 def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> ClusterData:
-    """Build the incident from `readings`."""
+    """Build the cluster data from `readings`."""
     normalise_node_names(readings)
     _leave_out_private_arguments(readings)
     snapshots = sorted(readings.snapshots, key=_snapshot_sort_key)
@@ -94,7 +94,7 @@ def _cut_to(window: Window, whole: ClusterData) -> ClusterData:
 
 
 def _add_last_state(data: ClusterData, agents: dict[str, str]) -> None:
-    """Set the nodes, resources and attributes of the incident to their last known state."""
+    """Set the nodes, resources and attributes of the cluster to their last known state."""
     expand_clones_in_statuses(data)
     add_failed_and_inactive(data)
     data.strangers = nodes_unknown_to_corosync(data)

@@ -1,4 +1,4 @@
-"""Normalises the names of nodes and resources that differ between the files of an incident."""
+"""Normalises the names of nodes and resources that differ between the files of a cluster."""
 
 from collections.abc import Iterable, Iterator
 

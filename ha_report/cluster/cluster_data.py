@@ -124,7 +124,7 @@ class Readings:
 
 @dataclass(repr=False)
 class ClusterData:
-    """Everything that is known of one incident."""
+    """Everything that was read about one cluster."""
 
     sources: list[str]  # as given on the command line
     event_rows: list[Event]  # in order of time, those without a time last
@@ -153,7 +153,7 @@ class ClusterData:
     # Maps line numbers to those of the original files, which outputs show.
     line_maps: dict[str, LineMap] = field(default_factory=dict)
     asked: Window = ALL_TIMES  # by --from and --to
-    # If a window hides some events and failed operations: the same incident with all of them.
+    # If a window hides some events and failed operations: the same data with all of them.
     whole: ClusterData | None = None
 
     def __repr__(self) -> str:
@@ -189,7 +189,7 @@ class ClusterData:
 
 
 def with_original_lines(data: ClusterData) -> ClusterData:
-    """Return the incident with the line numbers of the original files; its lines can no longer be quoted."""
+    """Return the data with the line numbers of the original files; its lines can no longer be quoted."""
     if not data.line_maps:
         return data
     maps = data.line_maps
@@ -206,7 +206,7 @@ def with_original_lines(data: ClusterData) -> ClusterData:
 
 
 def per_cluster(function: Function) -> Function:
-    """Cache the results of `function` in its first argument, an incident.  The other arguments must be hashable.
+    """Cache the results of `function` in its first argument, a `ClusterData`.  The other arguments must be hashable.
 
     It is given all events, so that a window never changes what things were.
     """

@@ -1,4 +1,4 @@
-"""Finds events and lines of an incident: by kind, node, resource and time, and without repeats."""
+"""Finds events and lines in the cluster data: by kind, node, resource and time, and without repeats."""
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict

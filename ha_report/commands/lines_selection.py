@@ -1,4 +1,4 @@
-"""Resolves the options of `lines` against an incident, and yields the masked messages that they choose."""
+"""Resolves the options of `lines` against the cluster data, and yields the masked messages that they choose."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence

@@ -35,10 +35,10 @@ _COLOURS = {
 
 
 class WhyText:
-    """Formats the answers of `why` for one incident."""
+    """Formats the answers of `why` for one cluster."""
 
     def __init__(self, data: ClusterData, mask: Mask, terminal: Terminal) -> None:
-        """The methods expect masked arguments; `mask` is applied to what they look up in `incident`."""
+        """The methods expect masked arguments; `mask` is applied to what they look up in `data`."""
         self._data, self._mask, self._terminal, self._say = data, mask, terminal, terminal.say
         self._nodes = mask(tuple(cluster_nodes(data)))
         self._printed_remedies: set[tuple[str, ...]] = set()  # remedies that were printed already

@@ -1,4 +1,4 @@
-"""Builds the report, plain data that all outputs show, from an incident and its findings."""
+"""Builds the report, plain data that all outputs show, from a `ClusterData` and its findings."""
 
 from __future__ import annotations
 

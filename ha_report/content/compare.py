@@ -33,7 +33,7 @@ Values = dict[tuple[str, str], str]  # subject and name -> value
 def compare(
     before: tuple[ClusterData, Sequence[Finding]], after: tuple[ClusterData, Sequence[Finding]], *, version: str
 ) -> ClusterDiff:
-    """Return what differs between two incidents, each given with its findings."""
+    """Return what differs between two bundles, each given with its findings."""
     first, second = before[0], after[0]
     parts = (
         DiffSection(FINDINGS, changed_findings(before[1], after[1])),
@@ -55,7 +55,7 @@ def compare(
 
 
 def describe_side(data: ClusterData) -> Side:
-    """Return source, cluster and time of an incident."""
+    """Return source, cluster and time of a bundle."""
     begin, end = data.window_us
     return Side(", ".join(data.sources), data.cluster.name, window_text((utc(begin), utc(end))))
 

@@ -58,13 +58,13 @@ def event_table(columns: Any, failures: Iterable[FailedOperation] = ()) -> Event
 
 @per_window
 def event_table_of(data: ClusterData) -> EventTable:
-    """Return the events of an incident as a table."""
+    """Return all events as a table."""
     return event_table(event_columns_of(data), data.failed_operations)
 
 
 @per_window
 def event_columns_of(data: ClusterData) -> Any:
-    """Return the events of an incident by column."""
+    """Return all events by column."""
     return by_column(data.event_rows)
 
 

@@ -1,1 +1,1 @@
-"""Turns an incident into findings: what is down, why, and what to do."""
+"""Turns the cluster data into findings: what is down, why, and what to do."""

@@ -1,4 +1,4 @@
-"""Runs all rules on an incident, links their claims in a graph, drops the redundant ones and ranks the rest.
+"""Runs all rules on the cluster data, links their claims in a graph, drops the redundant ones and ranks the rest.
 
 A claim is a rule's finding before this selection. It is identified by its number, the index in the list of all claims.
 """
@@ -29,7 +29,7 @@ from ha_report.results.finding import Depth, Finding, Topic
 
 
 class Diagnosis(NamedTuple):
-    """The findings for an incident, and the decisions that led to them."""
+    """The findings for a cluster, and the decisions that led to them."""
 
     findings: list[Finding]  # one for each of `ranks`
     claims: list[Finding]  # all claims, including dropped ones, indexed by claim number

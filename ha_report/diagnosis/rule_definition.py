@@ -1,4 +1,4 @@
-"""Defines `Rule`, a function that derives findings from an incident, and the decorator that declares one."""
+"""Defines `Rule`, a function that derives findings from the cluster data, and the decorator that declares one."""
 
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
@@ -16,7 +16,7 @@ class Rule(NamedTuple):
     """
 
     id: str  # stable: it is in report.json
-    # Its arguments are the incident, and with `after_others` or `last_resort` the findings of all other rules.
+    # Its arguments are the cluster data, and with `after_others` or `last_resort` the findings of all other rules.
     find: Callable[..., Iterator[Finding]]
     topic: Topic = Topic.FAULT  # the topic of all its claims
     depth: Depth = Depth.CAUSE  # the deepest explanation that its claims can give

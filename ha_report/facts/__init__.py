@@ -1,1 +1,1 @@
-"""The facts of an incident: typed events and states, each with bounds on its times and the lines that prove it."""
+"""The facts about a cluster: typed events and states, each with bounds on its times and the lines that prove it."""

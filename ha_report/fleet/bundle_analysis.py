@@ -13,7 +13,7 @@ from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.cluster.cluster_data import with_original_lines
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
-from ha_report.fleet import incident_rows
+from ha_report.fleet import bundle_rows
 from ha_report.fleet.bundle_sources import BundleDigest, digest_of, local_copy
 from ha_report.fleet.remote_bundles import without_login
 from ha_report.fleet.tables import BundleRow
@@ -101,20 +101,20 @@ def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> Analyse
         # Mask these before the failure signatures are derived from them.
         findings, data.failed_operations, data.inputs = mask((findings, data.failed_operations, data.inputs))
         analysed = _without_rows(task, contents)
-        analysed.cluster = incident_rows.cluster_label(data)
-        analysed.month = incident_rows.month_of(data)
-        analysed.rows = incident_rows.rows_of(
+        analysed.cluster = bundle_rows.cluster_label(data)
+        analysed.month = bundle_rows.month_of(data)
+        analysed.rows = bundle_rows.rows_of(
             with_original_lines(data),
             in_original_lines(findings, data.line_maps),
             analysed.cluster,
             contents.sha256,
         )
-        analysed.rows["node_losses"] = incident_rows.node_loss_rows(losses, contents.sha256)
+        analysed.rows["node_losses"] = bundle_rows.node_loss_rows(losses, contents.sha256)
         plain_problems = tuple(line.replace(str(path), task.name) for line in problems)
         analysed.rows["bundles"] = [
-            incident_rows.bundle_row(data, findings, contents)._replace(source=task.name, problems=plain_problems)
+            bundle_rows.bundle_row(data, findings, contents)._replace(source=task.name, problems=plain_problems)
         ]
-        # Caches of the rules keep the incident alive, so its data is removed.
+        # Caches of the rules keep the `ClusterData` alive, so it is emptied.
         vars(data).clear()
     return analysed
 

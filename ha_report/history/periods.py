@@ -48,7 +48,7 @@ class History(NamedTuple):
 
 @per_cluster
 def history_of(data: ClusterData) -> History:
-    """Return the history of an incident."""
+    """Return the history of a cluster."""
     times = LogTimes(data)
     results = result_observations(data, times)
     results += _results_only_in_cib(data, results, times)

@@ -1,4 +1,4 @@
-"""The statuses of an incident in order of time: outputs of crm_mon, CIBs and scheduler inputs, and what each shows."""
+"""The statuses of a cluster in order of time: outputs of crm_mon, CIBs and scheduler inputs, and what each shows."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping

@@ -95,7 +95,7 @@ class Advice(NamedTuple):
     """A step whose commands depend on the cluster: a function of `ha_report.diagnosis.advice`."""
 
     function: str
-    arguments: tuple[str, ...] = ()  # after the incident; they can have names in braces
+    arguments: tuple[str, ...] = ()  # after the cluster data; they can have names in braces
 
 
 Step = str | CommandStep | Shell | Advice  # a `str` is a sentence

@@ -45,7 +45,7 @@ _KEY_MARKER = lazy_compile(rb"-----(?:BEGIN|END) [A-Z0-9 ]{0,40}PRIVATE KEY-----
 
 
 class Mask:
-    """A callable that removes secrets and local source directories from data about the given incidents."""
+    """A callable that removes secrets and local source directories from data about the given clusters."""
 
     def __init__(
         self,
@@ -54,7 +54,7 @@ class Mask:
         pseudonyms: Pseudonyms | None = None,
         redactor: Redactor | None = None,
     ) -> None:
-        """Collect the secrets in the incidents' files, which must be open; with `secrets=False`, none are masked.
+        """Collect the secrets in the clusters' files, which must be open; with `secrets=False`, none are masked.
 
         With `pseudonyms`, hosts, users and addresses are replaced too.
         Secrets that a shared `redactor` finds elsewhere are also masked.

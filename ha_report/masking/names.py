@@ -1,4 +1,4 @@
-"""Collects the hosts, users and networks of an incident, and replaces them with pseudonyms in outputs."""
+"""Collects the hosts, users and networks of a cluster, and replaces them with pseudonyms in outputs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Collects the values to mask in an incident's configurations, units and process lists, which outputs may quote."""
+"""Collects the values to mask in a cluster's configurations, units and process lists, which outputs may quote."""
 
 from __future__ import annotations
 

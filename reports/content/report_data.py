@@ -159,7 +159,7 @@ class Density(NamedTuple):
 
 
 class Timeline(NamedTuple):
-    """The incident as lanes over time."""
+    """The cluster's history as lanes over time."""
 
     begin: datetime
     end: datetime
@@ -204,7 +204,7 @@ class IncidentTab(NamedTuple):
 
 @dataclass(kw_only=True, eq=False, repr=False)
 class Report(Summary):
-    """Everything that the outputs show of an incident; fields with a default are filled only for the written files."""
+    """Everything that the outputs show of a cluster; fields with a default are filled only for the written files."""
 
     sources: tuple[str, ...]  # as given on the command line
     nodes: tuple[NodeState, ...]

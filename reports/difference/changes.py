@@ -161,7 +161,7 @@ def change_sentence(section: str, change: ChangedValue, direction: str) -> str:
 
 
 class Side(NamedTuple):
-    """One of the two incidents that are compared."""
+    """One of the two bundles that are compared."""
 
     source: str
     cluster: str | None
@@ -169,7 +169,7 @@ class Side(NamedTuple):
 
 
 class ClusterDiff(NamedTuple):
-    """All differences between two incidents."""
+    """All differences between two bundles."""
 
     before: Side
     after: Side
@@ -196,7 +196,7 @@ class ClusterDiff(NamedTuple):
 
     @property
     def notes(self) -> tuple[str, ...]:
-        """A warning if the two incidents are of different clusters."""
+        """A warning if the two bundles are of different clusters."""
         names = {self.before.cluster, self.after.cluster} - {None}
         if len(names) > 1:
             return (f"These are two clusters: {' and '.join(sorted(map(str, names)))}.",)

@@ -1,4 +1,4 @@
-"""The differences of two incidents in a terminal, as Markdown, as JSON, and as a page in the style of a report.
+"""The differences between two bundles in a terminal, as Markdown, as JSON, and as a page in the style of a report.
 
 No control character of a log reaches the terminal, and no pipe or line break ends a table cell early.
 """

@@ -82,7 +82,7 @@ class Proof(NamedTuple):
 
 @dataclass(kw_only=True, eq=False, repr=False)
 class Summary:
-    """What the short outputs show of an incident."""
+    """What the short outputs show of a cluster."""
 
     version: str  # of the program that made it
     zone: timezone  # of the cluster's logs

@@ -35,7 +35,7 @@ def pages(tmp_path_factory):
 
 @pytest.fixture(scope="session")
 def timelines(tmp_path_factory):
-    """The page of each incident that is made for a timeline: name -> address."""
+    """The page of each sample that is made for a timeline: name -> address."""
     folder = tmp_path_factory.mktemp("timelines")
     return {name: page_of(make(), folder / name.replace(" ", "-")) for name, make in MADE.items()}
 

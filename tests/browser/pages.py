@@ -7,11 +7,11 @@ from ha_report.content.build_report import build_report
 from ha_report.masking.mask import Mask
 from ha_report.reporting import contents_of
 from reports.write_report import write_report
-from tests.reports.incidents import VERSION
+from tests.reports.sample_data import VERSION
 
 
 def page_of(diagnosed, folder, language="en", explain=lambda _: None):
-    """Return the address of the page that tells of an incident and its findings."""
+    """Return the address of the page for the cluster data and its findings."""
     data, findings = diagnosed
     report = build_report(data, findings, version=VERSION, answers=explain(data))
     return write_report(Mask(data)(contents_of(data, report)), folder, language=language).as_uri()

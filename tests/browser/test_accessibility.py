@@ -55,7 +55,7 @@ return wrong.slice(0, 5).map((pair) => pair.map((it) => `${it.className} ${it.te
 
 @pytest.fixture(params=NAMES)
 def address(request, pages, timelines):
-    """The page of each incident, in turn."""
+    """The page of each sample, in turn."""
     return (pages | timelines)[request.param]
 
 

@@ -21,7 +21,7 @@ from tests.browser.copies import CATCH, file_next_to
 from tests.browser.pages import found, media, on_paper, opened, page_of, screen, seen, unfold
 from tests.browser.timelines import settled
 from tests.reports.exports.schema import CLOSED
-from tests.reports.incidents import NO_ROUTE, nic_none
+from tests.reports.sample_data import NO_ROUTE, nic_none
 
 pytestmark = pytest.mark.browser
 PAPER = {"A4": (8.27, 11.69), "Letter": (8.5, 11)}

@@ -15,7 +15,7 @@ CONTRAST = (Path(__file__).parent / "contrast.js").read_text()
 
 @pytest.fixture(params=[*SAMPLES, "demo nic", "demo heartbeat"])
 def address(request, pages):
-    """The page of each incident, in turn."""
+    """The page of each sample, in turn."""
     return pages[request.param]
 
 

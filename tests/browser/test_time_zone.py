@@ -13,7 +13,7 @@ from ha_report.translation import Phrase
 from ha_report.wording.phrases import format_time
 from tests.browser.pages import found, opened, page_of, seen, texts
 from tests.browser.timelines import drag, settled
-from tests.reports.incidents import BEGIN_US, NO_ROUTE, nic_none
+from tests.reports.sample_data import BEGIN_US, NO_ROUTE, nic_none
 from tests.support.cluster_data import data_of
 
 pytestmark = pytest.mark.browser

@@ -8,7 +8,7 @@ from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import WebDriverWait
 
 from tests.browser.timelines import drag, found, opened, press, settled, view
-from tests.reports.incidents import BEGIN
+from tests.reports.sample_data import BEGIN
 
 pytestmark = pytest.mark.browser
 

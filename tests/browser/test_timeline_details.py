@@ -7,7 +7,7 @@ from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import WebDriverWait
 
 from tests.browser.timelines import drag, found, marks, opened, press, settled
-from tests.reports.incidents import HOSTILE
+from tests.reports.sample_data import HOSTILE
 
 pytestmark = pytest.mark.browser
 

@@ -1,31 +1,31 @@
-"""Incidents with timelines, and what a reader does with a timeline."""
+"""Samples with timelines, and what a reader does with a timeline."""
 
 from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.common.by import By
 
-from tests.reports import incidents
-from tests.reports.incidents import HOSTILE, NO_ROUTE, data, event, result
-from tests.reports.timeline.long_incidents import months
+from tests.reports import sample_data
+from tests.reports.sample_data import HOSTILE, NO_ROUTE, cluster_data, event, result
+from tests.reports.timeline.long_histories import months
 
 
 def hostile():
-    """Return an incident whose nodes and resources have names that mean harm, and a timeline."""
+    """Return cluster data whose nodes and resources have names that mean harm, and a timeline."""
     made = result(0, HOSTILE[0], "start", 0, 1, resource=HOSTILE[1])
     events = [
         made._replace(text=HOSTILE[2], file=HOSTILE[3]),
         made._replace(time_us=made.time_us + 9_000_000, operation="stop", text=HOSTILE[5], file=HOSTILE[6]),
     ]
     events += [event(20, "x", kind="controller-state")]
-    whole = incidents.hostile()
-    return data(events, failed_operations=whole.failed_operations, nodes=whole.nodes)
+    whole = sample_data.hostile()
+    return cluster_data(events, failed_operations=whole.failed_operations, nodes=whole.nodes)
 
 
 MADE = {
-    "one failed start": lambda: (incidents.nic_none(), [NO_ROUTE]),
+    "one failed start": lambda: (sample_data.nic_none(), [NO_ROUTE]),
     "a month": lambda: (months(nodes=2, resources=3, days=30), []),
     "32 nodes": lambda: (months(nodes=32, resources=200, days=3), []),
     "hostile": lambda: (hostile(), []),
-    "nothing": lambda: (incidents.data(), []),
+    "nothing": lambda: (sample_data.cluster_data(), []),
 }
 
 

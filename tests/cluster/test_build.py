@@ -1,4 +1,4 @@
-"""An incident has the last known state of the cluster: that of the best status, else what follows from the logs."""
+"""The data has the last known state of the cluster: that of the best status, else what follows from the logs."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import FileFacts, Readings, with_original_li
 from ha_report.cluster.model.core import ClusterFacts, FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
 from ha_report.logs.lines.line_map import LineMap, in_original_lines
-from tests.reports.incidents import NO_ROUTE, START
+from tests.reports.sample_data import NO_ROUTE, START
 from tests.support.excerpts import BEGIN, at, controller, corosync, line, result, start, stop
 
 RED = [NodeState("red", "online")]

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.cluster.event_lookups import distinct_events, events_about, events_of, written_by
 from ha_report.cluster.model.core import base_name
-from tests.reports.incidents import START, data
+from tests.reports.sample_data import START, cluster_data
 from tests.support.excerpts import line, lost, scheduler, seconds, start, stop
 
 SECOND = 1_000_000
@@ -21,7 +21,7 @@ def attribute(second, node, name):
 
 
 def test_two_incidents_with_the_same_content_do_not_share_what_was_looked_up():
-    first, second = data(), data()
+    first, second = cluster_data(), cluster_data()
     assert events_of(first, "quorum") is events_of(first, "quorum")
     assert events_of(first, "quorum") is not events_of(second, "quorum")
     assert copy(first).cache == {} != first.cache

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.cluster.event_lookups import time_or_end, timed_events_of
 from ha_report.cluster.time_order import follows_within, is_after, known_times, latest_rows, untimed_first
-from tests.reports.incidents import START, data
+from tests.reports.sample_data import START, cluster_data
 
 
 def rows(*times_us):
@@ -35,5 +35,5 @@ def test_the_latest_rows_keep_their_order():
 
 
 def test_timed_events_are_all_that_have_a_time():
-    mixed = replace(data(), event_rows=rows(-5, 0, 5, None))
+    mixed = replace(cluster_data(), event_rows=rows(-5, 0, 5, None))
     assert timed_events_of(mixed, START.kind) == rows(-5, 0, 5)

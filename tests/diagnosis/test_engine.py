@@ -1,4 +1,4 @@
-"""The engine: one cause for each failure, the root cause first, repeats folded, fast enough for a large incident."""
+"""The engine: one cause for each failure, the root cause first, repeats folded, fast enough for a large bundle."""
 
 from dataclasses import replace
 from datetime import datetime, timedelta, timezone
@@ -26,7 +26,7 @@ PLAIN = Finding("start-failed", "error", "likely", "a title", "a cause", resourc
 
 @pytest.fixture
 def failed():
-    """An incident with one failed operation, and the line that tells of it."""
+    """Cluster data with one failed operation, and the line that tells of it."""
     with copied(DATA / "promote-failed" / "positive") as folder, data_of(folder) as data:
         source = data.failed_operations[0].sources[0]
         yield data, Evidence(source.file, source.line, data.quotes.evidence(source).text)
@@ -93,7 +93,7 @@ WARNING = PLAIN._replace(rule="clock-skew", severity="warning", resource=None, n
 
 @pytest.fixture
 def degraded(tmp_path):
-    """An incident in which node02 is offline and r_db stopped, though nothing failed."""
+    """Cluster data in which node02 is offline and r_db stopped, though nothing failed."""
     (tmp_path / "crm_mon.txt").write_text(
         "Online: [ node01 ]\nOFFLINE: [ node02 ]\n\nFull List of Resources:\n"
         "  * r_web\t(ocf:heartbeat:Dummy):\t Started node01\n  * r_db\t(ocf:heartbeat:Dummy):\t Stopped\n"
@@ -220,7 +220,7 @@ def test_rules_have_names_of_their_own():
 
 
 def repeated(data, times):
-    """Return an incident that happened again and again, an hour apart."""
+    """Return the data of an incident that happened again and again, an hour apart."""
     events = sorted(
         (
             event._replace(time_us=event.time_us + number * 3_600_000_000)

@@ -1,4 +1,4 @@
-"""The sentences for facts that no stored incident has."""
+"""The sentences for facts that no stored case has."""
 
 import pytest
 

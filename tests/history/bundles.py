@@ -25,14 +25,14 @@ OTHER_FOLDERS = [
 
 @contextmanager
 def readings_of(case):
-    """Give what the parsers make of a case, from which incidents can be built without reading it again."""
+    """Give what the parsers make of a case, from which cluster data can be built without reading it again."""
     with copied(case) as folder:
         unpack_archives(folder)
         yield read([(folder, "")], None, timezone.utc, ReadOptions(scratch=folder.parent / "texts"))
 
 
 def built(readings, keeps=lambda _path: True):
-    """Return the incident of those files whose path `keeps` accepts."""
+    """Return the cluster data of those files whose path `keeps` accepts."""
     return build(
         [],
         replace(

@@ -55,7 +55,7 @@ def test_an_anchor_counts_only_if_no_match_can_lack_it(regex, expected):
 def test_the_advice_that_rows_name_exists():
     for step in (step for row in built_in_symptoms() for step in row.steps):
         if isinstance(step, Advice):
-            inspect.signature(getattr(advice, step.function)).bind("incident", *step.arguments)
+            inspect.signature(getattr(advice, step.function)).bind("data", *step.arguments)
 
 
 def test_the_commands_that_rules_name_exist():

@@ -15,18 +15,18 @@ from ha_report.masking.mask import Mask
 from ha_report.results.finding import Finding
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
-from tests.reports.incidents import data, event
+from tests.reports.sample_data import cluster_data, event
 
 VALUE = "Kx7.pQ2z-long"
 
 
 def mask_of(password=VALUE):
     device = ConfiguredResource("fence1", None, "primitive", {"passwd": password}, {}, (), (), Source("cib.xml", 1), {})
-    return Mask(data(facts=[FileFacts("cib.xml", None, None, Configuration("cib", (device,)))]))
+    return Mask(cluster_data(facts=[FileFacts("cib.xml", None, None, Configuration("cib", (device,)))]))
 
 
 def test_a_secret_that_only_a_message_names_is_masked_in_an_output_without_that_message():
-    mask = Mask(data([event(1, f"connecting with password={VALUE}")]))
+    mask = Mask(cluster_data([event(1, f"connecting with password={VALUE}")]))
     assert mask(Phrase("web says {words}", words=f"{VALUE} was refused")) == "web says ****** was refused"
 
 
@@ -118,6 +118,6 @@ def test_a_source_is_named_by_as_little_of_its_path_as_tells_it_apart(names):
 
 def test_the_path_of_a_source_stays_where_it_means_the_file_on_a_node():
     path = "/var/log/messages"
-    mask = Mask(replace(data(inputs=[InputFile(path)]), sources=[path]))
+    mask = Mask(replace(cluster_data(inputs=[InputFile(path)]), sources=[path]))
     rows = (Evidence(path, 1, f"cannot open {path}"), f"$ tail {path}", f"{path} has no year", f"{path}.1")
     assert mask(rows) == (rows[0]._replace(file="messages"), rows[1], "messages has no year", rows[3])

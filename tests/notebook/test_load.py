@@ -54,7 +54,7 @@ def test_placement_tells_who_ran_what(loaded):
     assert (stay["resource"], stay["node"], stay["role"]) == ("r_ip", "node01", "Started")
 
 
-def test_an_incident_without_failures_has_the_same_columns(loaded):
+def test_a_bundle_without_failures_has_the_same_columns(loaded):
     quiet = ha_report.load(ROOT / "tests/data/rules/quiet/healthy")
     for name in ("failed_operations", "findings", "placement", "downtime", "inputs"):
         assert list(getattr(quiet, name).columns) == list(getattr(loaded, name).columns)
@@ -105,7 +105,7 @@ def test_the_examples_of_the_documentation_run():
     assert "ipaddr2-no-route" in done.stdout
 
 
-def test_a_notebook_shows_a_summary_of_the_incident(loaded):
+def test_a_notebook_shows_a_summary_of_the_data(loaded):
     shown = repr(loaded.incident)
     assert shown.startswith("<ClusterData ")
     assert f"{len(loaded.events)} events" in shown

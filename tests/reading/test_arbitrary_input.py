@@ -107,7 +107,7 @@ def test_a_log_split_anywhere_gives_the_same_failures(log, whole, data):
 
 
 def summary(data):
-    """Return all that a report shows of an incident, but for the order of its inputs."""
+    """Return all that a report shows of the cluster data, but for the order of its inputs."""
     state = (data.cluster, data.nodes, data.resources, data.fail_counts, data.attributes)
     events = [event._replace(text="") for event in data.event_rows]
     return data.failed_operations, state, data.window_us, events

@@ -1,4 +1,4 @@
-"""Every kind of incident as a report, for what must hold of any."""
+"""Every kind of sample as a report, for what must hold of any."""
 
 from functools import cache
 
@@ -7,7 +7,7 @@ import pytest
 from ha_report.content.build_report import build_report
 from reports.html.page import render
 from tests.reports.html.parsed_page import Page
-from tests.reports.incidents import VERSION
+from tests.reports.sample_data import VERSION
 from tests.reports.samples import SAMPLES
 
 
@@ -34,19 +34,19 @@ def sample_name(request):
 
 @pytest.fixture(scope="session")
 def sample(sample_name):
-    """Each incident with its findings, in turn."""
+    """Each sample with its findings, in turn."""
     return sample_named(sample_name)
 
 
 @pytest.fixture(scope="session")
 def report(sample_name):
-    """Each incident as a report, in turn."""
+    """Each sample as a report, in turn."""
     return report_on(sample_name)
 
 
 @pytest.fixture(scope="session")
 def html(sample_name):
-    """The page of each incident, in turn."""
+    """The page of each sample, in turn."""
     return html_of(sample_name)
 
 

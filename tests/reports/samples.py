@@ -1,20 +1,20 @@
-"""One hand-written incident of each kind, with its findings."""
+"""One made-up sample of each kind, with its findings."""
 
 from datetime import timedelta
 
-from tests.reports import incidents
-from tests.reports.incidents import NO_ROUTE
+from tests.reports import sample_data
+from tests.reports.sample_data import NO_ROUTE
 
 SAMPLES = {
-    "nothing known": lambda: (incidents.data(), []),
-    "nothing failed": lambda: (incidents.quiet(), []),
-    "one failed start": lambda: (incidents.nic_none(), [NO_ROUTE]),
-    "one failed start, no rule": lambda: (incidents.nic_none(), []),
-    "334 repeats": lambda: (incidents.repeating(), []),
-    "hostile": lambda: (incidents.hostile(), [incidents.hostile_finding(), incidents.hostile_finding()]),
-    "5,000 events": lambda: (incidents.crowded(), []),
-    "large cluster": incidents.large_cluster,
-    "long story": lambda: (incidents.long_story(), []),
+    "nothing known": lambda: (sample_data.cluster_data(), []),
+    "nothing failed": lambda: (sample_data.quiet(), []),
+    "one failed start": lambda: (sample_data.nic_none(), [NO_ROUTE]),
+    "one failed start, no rule": lambda: (sample_data.nic_none(), []),
+    "334 repeats": lambda: (sample_data.repeating(), []),
+    "hostile": lambda: (sample_data.hostile(), [sample_data.hostile_finding(), sample_data.hostile_finding()]),
+    "5,000 events": lambda: (sample_data.crowded(), []),
+    "large cluster": sample_data.large_cluster,
+    "long story": lambda: (sample_data.long_story(), []),
 }
 
 WEB = NO_ROUTE._replace(title="web died", resource="web", time=NO_ROUTE.time + timedelta(minutes=20))

@@ -12,7 +12,7 @@ from reports import write_report
 from reports.exports import events_csv
 from reports.html import page
 from reports.report_folder import REPORT_FILES
-from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
+from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, quiet
 
 
 def written(dest, data=None, *, force=False):

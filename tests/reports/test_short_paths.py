@@ -6,7 +6,7 @@ from ha_report.content.build_report import build_report
 from reports.html.markup import path_printer
 from reports.html.page import render
 from reports.text.formatting import common_folder
-from tests.reports.incidents import VERSION
+from tests.reports.sample_data import VERSION
 from tests.support.cluster_data import data_of
 
 

@@ -15,7 +15,7 @@ from reports.markdown.finding import take_new_sentences
 from reports.terminal import full_view
 from reports.terminal.style import wrapped
 from reports.text.language import ENGLISH
-from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, data, event, log, nic_none, of_rule
+from tests.reports.sample_data import FAILED_START, NO_ROUTE, VERSION, cluster_data, event, log, nic_none, of_rule
 
 
 def report_of(made, *findings):
@@ -34,7 +34,9 @@ def section(title, made, *findings):
 
 
 def test_the_terminal_has_no_headings_above_nothing():
-    assert [line for line in printed(data()) if line.startswith(("Log lines", "Failed", "Also", "Advice"))] == []
+    assert [
+        line for line in printed(cluster_data()) if line.startswith(("Log lines", "Failed", "Also", "Advice"))
+    ] == []
 
 
 def test_the_terminal_lists_advice_apart_from_what_happened():
@@ -46,7 +48,9 @@ def test_the_terminal_lists_advice_apart_from_what_happened():
 
 
 def test_a_failure_on_an_unknown_node_says_so():
-    made = data(failed_operations=[FAILED_START._replace(node=None, time=None), FAILED_START._replace(time=None)])
+    made = cluster_data(
+        failed_operations=[FAILED_START._replace(node=None, time=None), FAILED_START._replace(time=None)]
+    )
     assert section("Failed operations (2)", made)[::2] == [
         "  no time  r_ip start on unknown node",
         "  no time  r_ip start on node02",
@@ -57,7 +61,7 @@ def test_a_failure_on_an_unknown_node_says_so():
 
 def test_without_a_story_only_events_that_are_severe_have_a_colour():
     events = [event(1, "Members joined", kind="membership"), event(2, "Token lost", kind="token-lost")]
-    assert [line for line in printed(data(events), colour=True) if "  node01  " in line] == [
+    assert [line for line in printed(cluster_data(events), colour=True) if "  node01  " in line] == [
         "  02:01:01  node01  Members joined",
         "\x1b[1;33m  02:01:02  node01  Token lost\x1b[0m",
     ]
@@ -65,7 +69,7 @@ def test_without_a_story_only_events_that_are_severe_have_a_colour():
 
 def test_the_whole_report_names_all_files():
     skipped = [InputFile("core", skipped="binary"), InputFile("copy", skipped="the same file as ha-log")]
-    made = data(inputs=[InputFile("a.txt"), log("ha-log", "node01", events=3), *skipped])
+    made = cluster_data(inputs=[InputFile("a.txt"), log("ha-log", "node01", events=3), *skipped])
     assert section("Read", made)[1:] == [
         "  a.txt: format not known, 0 B, 0 events",
         "  ha-log: pacemaker-2, 80 kB, 3 events",
@@ -82,7 +86,7 @@ def test_the_whole_report_names_all_files():
     ],
 )
 def test_a_snapshot_of_only_nodes_or_only_resources_is_shown(known, expected):
-    assert section("Cluster", data(**known)) == [expected]
+    assert section("Cluster", cluster_data(**known)) == [expected]
 
 
 def test_headings_name_the_zone_of_the_logs():

@@ -60,7 +60,7 @@ def zone_of(name):
 
 
 class Diagnosed:
-    """A folder with its incident, findings and report.  The incident is None if nothing in the folder can be read."""
+    """A folder with its data, findings and report.  The data is None if nothing in the folder can be read."""
 
     def __init__(self, folder, data):
         self.folder, self.data = folder, data
@@ -92,7 +92,7 @@ class Case(Diagnosed):
             super().__init__(folder, cleanup.enter_context(self.read(folder)).data)
 
     def _build(self, sources, readings, window):
-        """Keep what the parsers have read, so that tests can build incidents from parts of it."""
+        """Keep what the parsers have read, so that tests can build cluster data from parts of it."""
         self.readings = replace(readings, snapshots=[copy(snapshot) for snapshot in readings.snapshots])
         return build(sources, readings, window)
 

@@ -9,7 +9,7 @@ from reports.exports import report_json
 
 
 def report_on(folder, site=None):
-    """Return report.json of an incident, without the sentences that rule a cause out: they do not claim what they name."""
+    """Return report.json of a bundle, without the sentences that rule a cause out: they do not claim what they name."""
     bundle = min(folder.glob("bundle*"))
     with using_site(site), read_cluster_data([str(bundle)], None, lambda _line: None, jobs=1) as (data, _problems):
         findings = findings_of(data)

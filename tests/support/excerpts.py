@@ -9,12 +9,12 @@ ANSWERS = {0: "ok", 1: "unknown error", 7: "not running", 8: "master"}
 
 
 def at(second):
-    """Return a time as the incident has it."""
+    """Return a time as the cluster data has it."""
     return microseconds(BEGIN) + round(second * SECOND)
 
 
 def seconds(time_us):
-    """Return the seconds after BEGIN of a time in the incident."""
+    """Return the seconds after BEGIN of a time in the cluster data."""
     return None if time_us is None else (time_us - at(0)) / SECOND
 
 

@@ -1,4 +1,4 @@
-"""Compares the failed operations of an incident with the `truth.json` of its case."""
+"""Compares the failed operations read from a case with its `truth.json`."""
 
 import json
 

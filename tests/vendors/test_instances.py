@@ -211,5 +211,5 @@ def test_other_clusters_load_none_of_this(tmp_path):
     write(tmp_path, {"messages": [*started(10), failed(600), *started(610)]})
     command = [sys.executable, "-X", "importtime", "-m", "ha_report", "show", "--all", tmp_path]
     imports = subprocess.run(command, capture_output=True, text=True, check=True).stderr
-    assert "investigation.decide" in imports
-    assert "incident.vendors" not in imports
+    assert "causes.decide" in imports
+    assert "ha_report.vendors" not in imports

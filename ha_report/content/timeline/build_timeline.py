@@ -1,4 +1,4 @@
-"""Builds the timeline: an incident as lanes over time, which the page and the terminal draw.
+"""Builds the timeline: a cluster's history as lanes over time, which the page and the terminal draw.
 
 Where there are too many bars and marks, short and close ones are merged, so that a timeline of months has a bounded size.
 """

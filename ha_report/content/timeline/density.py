@@ -28,7 +28,7 @@ COARSE_STEP = 72
 def density_of(data: ClusterData, errors: Sequence[bool], begin: datetime, end: datetime) -> tuple[Density, ...]:
     """Return the lines and errors between `begin` and `end`, one Density for each of BINS.
 
-    `errors` says for each event of the incident whether it is an error.
+    `errors` says for each event whether it is an error.
     """
     first, last = map(microseconds, (begin, end))
     width = (last + 1 - first) / BINS[-1]

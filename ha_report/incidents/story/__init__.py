@@ -1,1 +1,1 @@
-"""The story: a chronological account of an incident in steps."""
+"""The story: a chronological account of what happened, in steps."""

@@ -1,4 +1,4 @@
-"""Builds the story of an incident: its facts in order of time, with one sentence for similar facts."""
+"""Builds the story of a cluster: its facts in order of time, with one sentence for similar facts."""
 
 from collections.abc import Iterator, Sequence
 from itertools import groupby
@@ -25,7 +25,7 @@ _MAX_RESTARTS = 3  # more in a row are summarised in one step
 
 @per_cluster
 def fact_steps(data: ClusterData) -> list[FactStep]:
-    """Return the steps of the incident in order of time, those without a time last.  Only neighbours share a sentence."""
+    """Return the steps of the story in order of time, those without a time last.  Only neighbours share a sentence."""
     story: list[FactStep] = []
     for (kind, is_end), run in groupby(boundaries(data), lambda item: (item.fact.kind, item.is_end)):
         facts = [boundary.fact for boundary in run]

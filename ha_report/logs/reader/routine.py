@@ -103,7 +103,7 @@ def reports_trouble(message: LogMessage) -> bool:
 
 @per_cluster
 def baseline(data: ClusterData) -> UsualMessages:
-    """Return what the nodes of an incident usually log."""
+    """Return what the nodes of a cluster usually log."""
     return learn_baseline(data, log_reader(data))
 
 

@@ -15,7 +15,7 @@ from ha_report.cluster.operations.folded_failures import (
 )
 from ha_report.cluster.operations.model import Failure
 from ha_report.logs.lines.message_clarity import clarity, clearest_message, without_traceback
-from tests.reports.incidents import FAILED_START, data
+from tests.reports.sample_data import FAILED_START, cluster_data
 from tests.support.excerpts import agent, at, controller, line, output, result, row, start, status
 
 FAILED = result(100, "start", 1)
@@ -73,7 +73,7 @@ def test_failures_are_in_order_of_time_and_a_long_pause_begins_a_new_one(read):
 
 def test_an_action_that_was_pending_when_the_executor_ended_is_no_failure():
     dropped = FAILED_START._replace(exit_reason="Action was pending when executor connection was dropped")
-    assert failures(data(failed_operations=[dropped])) == ()
+    assert failures(cluster_data(failed_operations=[dropped])) == ()
 
 
 def test_the_detail_log_of_the_node_itself_is_the_first_source():

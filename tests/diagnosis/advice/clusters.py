@@ -45,7 +45,7 @@ CIB = f"""<configuration><crm_config><cluster_property_set id="p">
 {PRIMITIVE.format("r_alone", "Stateful", "")}
 <primitive id="st_apc" class="stonith" type="fence_apc"/></resources>
 <constraints><rsc_location id="l_app" rsc="r_app" node="node01" score="10"/></constraints></configuration>"""
-# What rules ask for, by the name of the function: what it is given besides the incident.
+# What rules ask for, by the name of the function: what it is given besides the cluster data.
 CALLS = {
     "add_colocation": [("r_app", "r_alone"), ("r_app", "c_st")],
     "add_fence_devices": [()],
@@ -116,7 +116,7 @@ CALLS = {
 
 
 def data_with(pacemaker, shell, resources=RESOURCES, **properties):
-    """Return an incident that tells no more than a configuration and the versions of the tools."""
+    """Return cluster data that tells no more than a configuration and the versions of the tools."""
     versions = {name: Version("0.11.5" if name == "pcs" else "4.4.1", HERE) for name in ([shell] if shell else [])}
     named = {name.replace("_", "-"): value for name, value in properties.items()}
     facts = [

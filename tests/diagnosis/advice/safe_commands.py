@@ -96,7 +96,7 @@ def is_done_while_stopped(lines, number):
 
 
 def harms_of_report(data, findings):
-    """Return what does harm in the findings on an incident, and the commands that do not come from `advice`."""
+    """Return what does harm in the findings on a cluster, and the commands that do not come from `advice`."""
     return harms_on_nodes(data.nodes, findings)
 
 

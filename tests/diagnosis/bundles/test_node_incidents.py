@@ -16,7 +16,7 @@ BUNDLES = ROOT / "tests/data/nodes"
 
 @pytest.fixture
 def read(tmp_path):
-    """Give a function that makes an incident of a bundle; with `renamed`, node01 is named node03."""
+    """Give a function that reads a bundle; with `renamed`, node01 is named node03."""
     with ExitStack() as stack:
 
         def data(name, *, renamed=False):

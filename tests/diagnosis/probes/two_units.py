@@ -38,7 +38,7 @@ def unit(drop_in="", properties="", own=""):
 
 
 def opener(tmp_path):
-    """Return the incident in which books ran on node01; the log, the drop-in and the further files are of node02.
+    """Return the cluster data in which books ran on node01; the log, the drop-in and the further files are of node02.
 
     `own` are further lines of the unit's own file, on both nodes.
     """

@@ -46,7 +46,7 @@ DUMP = "# ha-report: crash\n# written at {}\n[ 86.1] RIP: 0010:demo_poll+0x2a/0x
 
 @pytest.fixture
 def read(tmp_path, request):
-    """Give a function that makes an incident of the journals of node02 and its peer, and of other files of node02."""
+    """Give a function that reads the journals of node02 and its peer, and other files of node02."""
 
     def data(own, peer=PEER + LOST, **files):
         for node, text in (("node02", own), ("node01", peer)):

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta, timezone
 
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
-from tests.reports.incidents import BEGIN_US, NO_ROUTE, data, log
+from tests.reports.sample_data import BEGIN_US, NO_ROUTE, cluster_data, log
 
 MINUTE = 60_000_000
 
@@ -15,10 +15,10 @@ def error(minute, title, **changes):
 
 
 def test_only_what_is_before_all_logs_is_older_than_them():
-    made = data(inputs=[log("a", "node01")])
+    made = cluster_data(inputs=[log("a", "node01")])
     assert is_older_than_logs(made, BEGIN_US)
     assert not is_older_than_logs(made, BEGIN_US + MINUTE)
-    assert not is_older_than_logs(data(), BEGIN_US)
+    assert not is_older_than_logs(cluster_data(), BEGIN_US)
 
 
 def test_a_failure_from_before_the_logs_is_outdated_unless_it_keeps_something_down():
@@ -27,5 +27,5 @@ def test_a_failure_from_before_the_logs_is_outdated_unless_it_keeps_something_do
     stopped = [ResourceState("r_ip", role="Stopped")]
     for resources, outdated in ((running, True), (stopped, False)):
         status = Snapshot("crm_mon.txt", "crm_mon-text", nodes=[NodeState("node02", "online")], resources=resources)
-        made = data(inputs=[log("a", "node02")], nodes=status.nodes, resources=resources, snapshots=[status])
+        made = cluster_data(inputs=[log("a", "node02")], nodes=status.nodes, resources=resources, snapshots=[status])
         assert is_outdated(made, old) is outdated

@@ -3,7 +3,7 @@
 from ha_report.cluster.model.core import Source
 from ha_report.incidents.story.build_story import fact_steps
 from reports.text.language import language_of
-from tests.reports.incidents import BEGIN, FAILED_START, agent, data, event, result
+from tests.reports.sample_data import BEGIN, FAILED_START, agent, cluster_data, event, result
 from tests.support.cluster_data import DATA, copied, data_of
 
 
@@ -61,7 +61,7 @@ def test_steps_are_in_order_of_time():
 
 def story_of(events, **changes):
     ordered = sorted(events, key=lambda event: event.time_us)
-    return [str(step.sentence) for step in fact_steps(data(ordered, **changes))]
+    return [str(step.sentence) for step in fact_steps(cluster_data(ordered, **changes))]
 
 
 def test_the_usage_of_a_command_is_no_reason():

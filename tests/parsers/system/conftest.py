@@ -1,4 +1,4 @@
-"""Reads a node's files into an incident."""
+"""Reads a node's files into a `ClusterData`."""
 
 import pytest
 

@@ -4,11 +4,13 @@ from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.cluster.model.core import Source
 from ha_report.content.configuration_table import settings_of
-from tests.reports.incidents import data
+from tests.reports.sample_data import cluster_data
 
 
 def settings(*configurations):
-    return settings_of(data(facts=[FileFacts("cib.xml", "node01", None, setting) for setting in configurations]))
+    return settings_of(
+        cluster_data(facts=[FileFacts("cib.xml", "node01", None, setting) for setting in configurations])
+    )
 
 
 def at(line):
@@ -56,7 +58,7 @@ def test_properties_come_first_and_constraints_last():
 
 
 def test_the_latest_file_counts():
-    """The facts of an incident stand in order of time."""
+    """The facts of a cluster stand in order of time."""
     before, after = (
         Configuration("cib", properties={"no-quorum-policy": value}, property_sources={"no-quorum-policy": at(line)})
         for line, value in enumerate(("stop", "ignore"), 1)

@@ -14,7 +14,7 @@ from ha_report.content.context_lines import (
 )
 from ha_report.logs.lines.quotes import CONTEXT_LINES
 from reports.content.report_data import ContextLine
-from tests.reports.incidents import BEGIN_US, START, data, event
+from tests.reports.sample_data import BEGIN_US, START, cluster_data, event
 
 SECOND = 1_000_000
 
@@ -27,7 +27,7 @@ def reader_of(**logs):
         for line, second in enumerate(seconds, 1)
     ]
     inputs = [InputFile(file, "node02") for file in logs]
-    return ContextReader(data(sorted(events, key=lambda entry: entry.time_us), inputs=inputs))
+    return ContextReader(cluster_data(sorted(events, key=lambda entry: entry.time_us), inputs=inputs))
 
 
 def timed(second=0, node="node01", line=1, *, quoted=False):

@@ -3,7 +3,7 @@ import pytest
 from ha_report.cluster.model.core import Source
 from ha_report.content.event_importance import by_column, event_table, severity_of, weight_of
 from reports.content.excerpts import excerpt_of
-from tests.reports.incidents import BEGIN, BEGIN_US, FAILED_START, START, event, result
+from tests.reports.sample_data import BEGIN, BEGIN_US, FAILED_START, START, event, result
 
 
 def row(logged):
@@ -39,7 +39,7 @@ def test_a_message_that_names_no_node_is_about_its_writer():
         (START._replace(operation="stop", rc=8), "error"),  # a stop that left it promoted, which a monitor may find
     ],
 )
-def test_a_result_is_an_error_where_the_incident_has_its_line_among_those_of_a_failure(logged, severity):
+def test_a_result_is_an_error_where_the_data_has_its_line_among_those_of_a_failure(logged, severity):
     assert event_table(by_column([logged]), [FAILED_START]).severity == (severity,)
 
 

@@ -3,7 +3,7 @@ from datetime import timedelta
 from ha_report.content.event_importance import by_column, event_table
 from reports.content.excerpts import MAX_REPEATS, MAX_SHOWN, excerpt_of, key_steps, shortened_story
 from reports.content.report_data import StoryStep
-from tests.reports.incidents import BEGIN, FAILED_START, START, crowded, event, nic_none, repeating
+from tests.reports.sample_data import BEGIN, FAILED_START, START, crowded, event, nic_none, repeating
 
 
 def excerpt(*events):

@@ -13,14 +13,14 @@ from ha_report.times import SECOND
 from ha_report.wording.times import common_since_phrase, for_how_long
 from reports.exports import report_json, verdict_json
 from reports.html.page import render
-from tests.reports.incidents import VERSION, data, event
+from tests.reports.sample_data import VERSION, cluster_data, event
 from tests.reports.timeline.timelines import node, start, stop
 
 END = event(60, "State transition", kind="controller-state")
 
 
 def report_of(*events, **known):
-    made = data([*events, END], **known)
+    made = cluster_data([*events, END], **known)
     return build_report(made, findings_of(made), version=VERSION)
 
 

@@ -2,7 +2,7 @@ from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Sn
 from ha_report.content.build_report import build_report
 from ha_report.content.node_cards import node_cards
 from ha_report.content.summary.build_summary import group_failures
-from tests.reports.incidents import FAILED_START, VERSION, data, log
+from tests.reports.sample_data import FAILED_START, VERSION, cluster_data, log
 
 
 def names(made):
@@ -12,8 +12,8 @@ def names(made):
 def test_a_folder_without_a_log_is_no_node_where_a_snapshot_shows_them_all():
     known = [NodeState("node01", "online")]
     files = [log("extra.tar.bz2/sysinfo.txt", "extra.tar.bz2"), log("node02/ha-log", "node02", events=3)]
-    assert names(data(nodes=known, inputs=files)) == ["node01", "node02"]
-    assert names(data(inputs=files)) == ["extra.tar.bz2", "node02"]
+    assert names(cluster_data(nodes=known, inputs=files)) == ["node01", "node02"]
+    assert names(cluster_data(inputs=files)) == ["extra.tar.bz2", "node02"]
 
 
 def test_a_clone_runs_where_it_is_not_stopped():
@@ -26,7 +26,7 @@ def test_a_clone_runs_where_it_is_not_stopped():
         ResourceState("p_off:0", role="Stopped", node="node01"),
         ResourceState("p_off:1", role="Stopped", node="node02"),
     ]
-    made = build_report(data(resources=states), (), version=VERSION)
+    made = build_report(cluster_data(resources=states), (), version=VERSION)
     assert [[resource.id for resource in card.resources] for card in made.cards] == [["p_state"], []]
     assert [resource.id for resource in made.stopped_resources] == ["p_off"]
 
@@ -38,7 +38,7 @@ def test_a_threshold_counts_where_failures_can_reach_it():
 
 
 def test_nodes_stand_in_the_order_of_their_numbers():
-    assert names(data(nodes=[NodeState(name, "online") for name in ("node10", "node2")])) == ["node2", "node10"]
+    assert names(cluster_data(nodes=[NodeState(name, "online") for name in ("node10", "node2")])) == ["node2", "node10"]
 
 
 def test_a_failure_that_the_last_crm_mon_does_not_list_is_an_earlier_one():
@@ -49,7 +49,7 @@ def test_a_failure_that_the_last_crm_mon_does_not_list_is_an_earlier_one():
     failed = [
         FAILED_START._replace(resource=file, sources=(Source("log", 1), Source(file, 9))) for file in (*times, "log")
     ]
-    [card] = node_cards(data(nodes=nodes, snapshots=snapshots), group_failures(failed))
+    [card] = node_cards(cluster_data(nodes=nodes, snapshots=snapshots), group_failures(failed))
     assert [group.first.resource for group in card.listed_failures] == ["node01/crm_mon.txt", "node02/crm_mon.txt"]
-    [card] = node_cards(data(nodes=nodes), group_failures(failed))
+    [card] = node_cards(cluster_data(nodes=nodes), group_failures(failed))
     assert card.no_longer_listed == ()

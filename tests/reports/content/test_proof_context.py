@@ -8,7 +8,7 @@ from ha_report.cluster.model.core import Evidence, InputFile
 from ha_report.content import context_lines
 from ha_report.content.context_lines import LONGEST_NEIGHBOUR, MAX_QUOTED_LINES, line_contexts
 from ha_report.logs.lines.quotes import LineOffsets, Quotes
-from tests.reports.incidents import BEGIN_US, data, event
+from tests.reports.sample_data import BEGIN_US, cluster_data, event
 
 LOGS = {
     "node01/pacemaker.log": [
@@ -32,7 +32,7 @@ KNOWN = {("node01", 2): 35.1, ("node01", 3): 35.6, ("node02", 4): 35.575}
 
 @pytest.fixture
 def logs(tmp_path):
-    """An incident whose files can be read again."""
+    """Cluster data whose files can be read again."""
     paths = {}
     for name, lines in LOGS.items():
         path = tmp_path / name
@@ -44,7 +44,7 @@ def logs(tmp_path):
         for (node, line), second in KNOWN.items()
     ]
     inputs = [InputFile(name, name[:6], "x", 900, len(lines)) for name, lines in LOGS.items()]
-    return data(sorted(events, key=lambda entry: entry.time_us), inputs=inputs, quotes=Quotes(paths))
+    return cluster_data(sorted(events, key=lambda entry: entry.time_us), inputs=inputs, quotes=Quotes(paths))
 
 
 def evidence(file, line):
@@ -94,7 +94,7 @@ def test_a_proof_of_a_hundred_moments_keeps_its_size(tmp_path):
     lines = [f"Nov 23 02:{number // 60:02}:{number % 60:02} node01 crmd: {number} {'x' * 900}" for number in range(900)]
     (tmp_path / "log").write_text("\n".join(lines) + "\n")
     events = [event(60 * 9 + number, "x", file="log", line=number + 1) for number in range(900)]
-    many = data(
+    many = cluster_data(
         events, inputs=[InputFile("log", "node01", "x", 900_000, 900)], quotes=Quotes({"log": tmp_path / "log"})
     )
     proof = tuple(Evidence("log", line, lines[line - 1]) for line in range(1, 900, 9))
@@ -121,7 +121,7 @@ def test_a_budget_is_spent_on_what_must_be_read_alone(tmp_path, monkeypatch, pas
     logs = [f"Nov 23 02:{number // 60:02}:{number % 60:02} node01 crmd: {number}".ljust(49) for number in range(900)]
     (tmp_path / "log").write_text("\n".join(logs) + "\n")
     proof = (Evidence("log", 850, logs[849]),)
-    entry = data(
+    entry = cluster_data(
         [event(849, "x", file="log", line=850)],
         inputs=[InputFile("log", "node01", "x", 900 * 50, 900)],
         quotes=Quotes({"log": tmp_path / "log"}, {"log": LineOffsets(passed)}),

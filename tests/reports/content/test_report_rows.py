@@ -16,7 +16,7 @@ from reports.content.report_data import StoryStep
 from reports.exports.events_csv import quoted
 from reports.report_folder import check_destination, write_error
 from reports.text.formatting import iso_time, result_text, window_text
-from tests.reports.incidents import BEGIN, FAILED_START, data, event, log, result
+from tests.reports.sample_data import BEGIN, FAILED_START, cluster_data, event, log, result
 from tests.reports.timeline.timelines import second
 
 
@@ -84,7 +84,7 @@ def test_only_cells_that_need_quotes_get_them(cell, expected):
 
 
 def test_a_card_knows_whether_a_snapshot_shows_its_node():
-    made = data(nodes=[NodeState("node01", "online")], inputs=[log("node02/ha-log", "node02", events=1)])
+    made = cluster_data(nodes=[NodeState("node01", "online")], inputs=[log("node02/ha-log", "node02", events=1)])
     assert [(card.node.name, card.from_snapshot) for card in node_cards(made, ())] == [
         ("node01", True),
         ("node02", False),
@@ -98,7 +98,7 @@ def test_neither_a_cib_nor_a_status_without_nodes_shows_which_failures_are_still
         Snapshot("part.txt", "crm_mon-text"),
         Snapshot("crm_mon.txt", "crm_mon-text", nodes=nodes),
     ]
-    assert last_status_files(data(snapshots=snapshots)) == {"crm_mon.txt"}
+    assert last_status_files(cluster_data(snapshots=snapshots)) == {"crm_mon.txt"}
 
 
 def test_an_instance_has_its_fail_counts_and_those_of_its_clone_in_the_order_of_the_status():

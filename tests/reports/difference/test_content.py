@@ -1,4 +1,4 @@
-"""What `diff` finds between two incidents, and how Markdown shows it."""
+"""What `diff` finds between two bundles, and how Markdown shows it."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from ha_report.cluster.model.core import ClusterFacts, FailCount, NodeState, Res
 from ha_report.content.compare import compare
 from reports.difference import outputs
 from reports.difference.changes import ChangedValue
-from tests.reports.incidents import NO_ROUTE, VERSION, data
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data
 
 LINE = Source("file", 1)
 LOST = NO_ROUTE._replace(rule="node-lost", title="node02 was lost", resource=None)
@@ -16,8 +16,8 @@ WEB = ResourceState("web", None, "Started", "node01", managed=True)
 
 
 def difference(before=None, after=None, old=(), new=()):
-    """Compare two incidents, given by what is known of them, with their findings."""
-    return compare((data(**(before or {})), old), (data(**(after or {})), new), version=VERSION)
+    """Compare two bundles, given by what is known of them, with their findings."""
+    return compare((cluster_data(**(before or {})), old), (cluster_data(**(after or {})), new), version=VERSION)
 
 
 def changes(before, after):

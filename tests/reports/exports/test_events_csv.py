@@ -7,7 +7,7 @@ import pytest
 from ha_report.cluster.model.core import Event
 from ha_report.content.event_importance import by_column
 from reports.exports.events_csv import formula_safe, render
-from tests.reports.incidents import START, event, hostile
+from tests.reports.sample_data import START, event, hostile
 
 
 def cells(events):

@@ -6,7 +6,7 @@ import pytest
 from ha_report.content.build_report import build_report
 from reports.exports.report_json import render
 from tests.reports.exports.schema import CLOSED, PUBLISHED
-from tests.reports.incidents import HOSTILE, NO_ROUTE, START, VERSION, data, hostile, nic_none
+from tests.reports.sample_data import HOSTILE, NO_ROUTE, START, VERSION, cluster_data, hostile, nic_none
 
 
 @pytest.fixture
@@ -77,7 +77,7 @@ def test_all_events_are_there_each_line_of_each_log(document):
 
 def test_what_is_unknown_is_null():
     document = json.loads(
-        render(build_report(data([START._replace(time_us=None, resource=None)]), [], version=VERSION))
+        render(build_report(cluster_data([START._replace(time_us=None, resource=None)]), [], version=VERSION))
     )
     assert document["window"] == {"from": None, "to": None}
     assert document["cluster"] == {"name": None, "stack": None, "dc": None, "quorum": None, "versions": {}}

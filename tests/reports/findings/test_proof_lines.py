@@ -11,7 +11,7 @@ from ha_report.results.finding import Aspect, Claim, Part, Topic
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import LONGEST_TITLE, labelled_parts, short_title
 from reports.text.language import language_of
-from tests.reports.incidents import NO_ROUTE, VERSION, data
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data
 
 LOG = """\
 2026-11-23T02:01:35.1+00:00 node01 gate(gw)[7]: ERROR: the check failed
@@ -27,7 +27,7 @@ def lines(*texts):
 
 
 def proof_of(finding):
-    return build_report(data(), [finding], version=VERSION).proof(finding.evidence)
+    return build_report(cluster_data(), [finding], version=VERSION).proof(finding.evidence)
 
 
 def test_the_line_with_the_symptom_comes_first_and_only_its_deciding_words_are_marked(tmp_path):

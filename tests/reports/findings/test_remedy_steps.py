@@ -16,7 +16,7 @@ from reports.findings.remedy_steps import (
 )
 from reports.html.page import render
 from reports.text.language import language_of
-from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, of_rule
+from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, of_rule
 
 NODES = ("node01", "node02")
 

@@ -7,7 +7,7 @@ import pytest
 from ha_report.content.build_report import build_report
 from reports.exports import report_json
 from reports.html.embedded_data import COMPRESSED, JSON, data_block, report_blocks
-from tests.reports.incidents import NO_ROUTE, START, VERSION, crowded, data, hostile, nic_none
+from tests.reports.sample_data import NO_ROUTE, START, VERSION, cluster_data, crowded, hostile, nic_none
 
 
 def read(made):
@@ -38,7 +38,7 @@ def test_every_event_stands_in_the_columns_in_the_order_of_the_report(report):
 def test_times_are_distances_in_microseconds():
     late = START._replace(time_us=START.time_us + 7, line=400)
     timeless = START._replace(time_us=None, line=401)
-    embedded_data = data_of(build_report(data([START, late, timeless]), [], version=VERSION))["events-data"]
+    embedded_data = data_of(build_report(cluster_data([START, late, timeless]), [], version=VERSION))["events-data"]
     assert embedded_data["time"] == [START.time_us, 7, None]
 
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from ha_report.content.build_report import build_report
 from reports.html.page import MAX_FINDINGS, findings_below, render
-from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, data, log, nic_none, of_rule
+from tests.reports.sample_data import FAILED_START, NO_ROUTE, VERSION, cluster_data, log, nic_none, of_rule
 from tests.reports.samples import WEB
 
 LOST = of_rule(
@@ -29,7 +29,7 @@ def test_one_incident_needs_no_tabs():
 def test_a_failure_from_before_the_logs_never_leads():
     running = [ResourceState("r_ip", role="Started", node="node02")]
     nodes = [NodeState("node02", "online")]
-    made = data(
+    made = cluster_data(
         inputs=[log("a", "node02")],
         failed_operations=[FAILED_START._replace(time=OLD)],
         nodes=nodes,

@@ -13,14 +13,14 @@ from reports.content.report_data import ConfigurationRow
 from reports.html.markup import breakable, highlight_words, message_html, prose, time_element
 from reports.html.page import SCRIPTS, STYLES, render
 from tests.reports.html.parsed_page import Page
-from tests.reports.incidents import (
+from tests.reports.sample_data import (
     BEGIN,
     FAILED_START,
     NO_ROUTE,
     START,
     VERSION,
+    cluster_data,
     crowded,
-    data,
     event,
     hostile,
     hostile_finding,
@@ -131,7 +131,7 @@ def test_of_many_that_went_wrong_three_stand_with_the_verdict():
 @pytest.mark.parametrize(("number", "folded"), [(12, False), (13, True)])
 def test_a_few_events_are_not_folded_away(number, folded):
     routine = [event(second, f"x {second}", kind="controller-state") for second in range(1, number)]
-    html = render(build_report(data([START, *routine], failed_operations=[FAILED_START]), [], version=VERSION))
+    html = render(build_report(cluster_data([START, *routine], failed_operations=[FAILED_START]), [], version=VERSION))
     assert ('<input type="checkbox" id="all-events" data-plain>' in html) is folded
     assert ("Show all 13, not only the one that matters most" in html) is folded
     assert ('class="notice routine"' in html) is folded
@@ -140,7 +140,7 @@ def test_a_few_events_are_not_folded_away(number, folded):
 def test_a_file_that_covers_one_moment_names_it_once_and_one_that_was_skipped_has_no_size():
     read = dataclasses.replace(log("a", "node01"), last_time_us=log("a", "node01").first_time_us)
     skipped = InputFile("core", None, None, 0, 0, skipped="binary")
-    html = render(build_report(data(inputs=[read, skipped]), [], version=VERSION))
+    html = render(build_report(cluster_data(inputs=[read, skipped]), [], version=VERSION))
     assert ">2026-11-23 02:01:26</time></td>" in html
     assert "0 B" not in html[: html.index("<template")]
 

@@ -18,7 +18,7 @@ from reports.html.page import findings_by_setting, node_colour, render, running_
 from reports.text.formatting import common_folder
 from reports.text.language import language_of
 from tests.reports.html.page_text import tree_of
-from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, data, event, nic_none
+from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, cluster_data, event, nic_none
 
 JAPANESE = language_of("ja")
 
@@ -69,7 +69,7 @@ def test_short_data_stays_readable():
 
 def test_scripts_learn_which_rows_are_graver_in_another_log():
     events = [event(1.5, "Quorum lost"), event(1.6, "Quorum lost", level="error", line=9), event(5, "Quorum acquired")]
-    assert event_columns(report_of(data(events)))["graver"] == {0: 2}
+    assert event_columns(report_of(cluster_data(events)))["graver"] == {0: 2}
 
 
 def test_a_node_without_a_card_has_no_colour():
@@ -100,5 +100,5 @@ def test_a_page_has_its_zone_its_day_and_its_text_for_a_ticket():
 
 @pytest.mark.parametrize(("language", "expected"), [("en", None), ("ja", "en")])
 def test_log_lines_are_marked_as_english_on_a_page_in_another_language(language, expected):
-    tree = tree_of(render(report_of(data([event(1, "Quorum lost")])), language))
+    tree = tree_of(render(report_of(cluster_data([event(1, "Quorum lost")])), language))
     assert tree.find(".//table[@id='events-table']/tbody").get("lang") == expected

@@ -19,7 +19,7 @@ from reports.html.page import render
 from reports.html.placement_table import MAX_UNFOLDED_RESOURCES
 from tests.reports.exports.schema import CLOSED
 from tests.reports.html.parsed_page import Page
-from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
+from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none
 
 CIB = Source("node01/cib.xml", 54)
 REASON = AnswerReason(

@@ -10,7 +10,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.reading import read_cluster_data
 from ha_report.results.finding import Claim, Depth
 from reports.markdown.ticket import render
-from tests.reports.incidents import NO_ROUTE, VERSION, large_cluster, nic_none
+from tests.reports.sample_data import NO_ROUTE, VERSION, large_cluster, nic_none
 
 FAILED = (
     "Nov {day} 01:00:00 {node} pacemaker-controld[95]: notice: Result of start operation for web on {node}:"

@@ -12,7 +12,16 @@ from ha_report.reading import read_cluster_data
 from reports.markdown.escaping import code, code_in_cell, escaped, row
 from reports.markdown.ticket import MAX_BYTES, finding_lines, render
 from reports.text.language import ENGLISH
-from tests.reports.incidents import NO_ROUTE, VERSION, hostile, hostile_finding, large_cluster, log, nic_none, repeating
+from tests.reports.sample_data import (
+    NO_ROUTE,
+    VERSION,
+    hostile,
+    hostile_finding,
+    large_cluster,
+    log,
+    nic_none,
+    repeating,
+)
 
 
 def outside_fences(text):

@@ -13,8 +13,8 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.results.finding import Aspect, Basis, Claim, Part
 from ha_report.wording.times import for_how_long
 from reports.postmortem.as_markdown import render
-from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, report_of, result
+from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, quiet
 from tests.support.paths import ROOT
 
 FAILOVER = (

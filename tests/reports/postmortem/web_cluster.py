@@ -3,7 +3,7 @@
 from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
 from ha_report.reading import read_cluster_data
-from tests.reports.incidents import VERSION
+from tests.reports.sample_data import VERSION
 
 CONFIGURATION = """\
 node 1: node01

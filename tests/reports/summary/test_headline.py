@@ -8,11 +8,11 @@ from ha_report.cluster.model.core import FailCount, InputFile, NodeState, Resour
 from ha_report.content.build_report import build_report
 from ha_report.results.finding import Claim, Depth, Topic
 from reports.terminal import full_view
-from tests.reports.incidents import (
+from tests.reports.sample_data import (
     FAILED_START,
     NO_ROUTE,
     VERSION,
-    data,
+    cluster_data,
     event,
     hostile,
     log,
@@ -28,7 +28,7 @@ def verdict(data_, *findings):
 
 
 def failing(*changes):
-    return data(failed_operations=[FAILED_START._replace(**change) for change in changes])
+    return cluster_data(failed_operations=[FAILED_START._replace(**change) for change in changes])
 
 
 def test_the_verdict_is_the_first_finding():
@@ -72,7 +72,9 @@ def test_the_lines_shown_are_those_that_tell_of_the_failure_and_what_the_agent_s
 
 def test_errors_in_the_logs_are_told_even_where_no_operation_failed():
     headline = verdict(
-        data([event(1, "boom", level="error"), event(2, "Quorum lost", level="warning")], inputs=[log("a", "n")])
+        cluster_data(
+            [event(1, "boom", level="error"), event(2, "Quorum lost", level="warning")], inputs=[log("a", "n")]
+        )
     )
     assert headline.severity == "warning"
     assert "The logs contain 1 error and 1 warning." in headline.cause
@@ -81,13 +83,15 @@ def test_errors_in_the_logs_are_told_even_where_no_operation_failed():
 def test_a_node_that_is_down_at_the_snapshot_is_told_even_where_no_operation_failed():
     nodes = [NodeState("node01", "online"), NodeState("node02", "UNCLEAN (offline)")]
     stuck = ResourceState("r_app", node="node02", failed=True, blocked=True)
-    headline = verdict(data([event(1, "x")], inputs=[log("a", "n")], nodes=nodes, resources=[stuck]))
+    headline = verdict(cluster_data([event(1, "x")], inputs=[log("a", "n")], nodes=nodes, resources=[stuck]))
     assert headline.severity == "warning"
     assert headline.cause.startswith("In the snapshot, node02 was UNCLEAN (offline) and r_app was blocked. ")
 
 
 def test_fail_counts_tell_of_failures_that_nothing_else_does():
-    headline = verdict(data([event(1, "x")], inputs=[log("a", "n")], fail_counts=[FailCount("r_ip", "node02", "3")]))
+    headline = verdict(
+        cluster_data([event(1, "x")], inputs=[log("a", "n")], fail_counts=[FailCount("r_ip", "node02", "3")])
+    )
     assert headline.severity == "warning"
     assert headline.cause.startswith("Fail counts show failures that are not in these files: r_ip 3 on node02. ")
 
@@ -120,7 +124,7 @@ def test_no_failure_is_said_of_the_files_that_were_read_and_of_no_others():
 
 
 def test_files_without_a_word_of_a_cluster_are_no_good_news():
-    headline = verdict(data(inputs=[log("messages", None)]))
+    headline = verdict(cluster_data(inputs=[log("messages", None)]))
     assert headline.sentence == "No cluster data found in 1 file"
     assert headline.severity == "warning"
 
@@ -131,14 +135,14 @@ def shown(read):
 
 def test_nothing_read_is_no_good_news_either():
     skipped = dataclasses.replace(log("core", None), skipped="binary")
-    headline = verdict(data(inputs=[skipped]))
+    headline = verdict(cluster_data(inputs=[skipped]))
     assert headline.sentence == "Nothing could be read, so it is not known whether anything failed"
-    assert "core: skipped, binary" in shown(data(inputs=[skipped]))
+    assert "core: skipped, binary" in shown(cluster_data(inputs=[skipped]))
 
 
 def test_a_file_that_was_skipped_is_named_where_nothing_failed():
     skipped = dataclasses.replace(log("b", "node02"), skipped="permission denied")
-    read = data([event(1, "Quorum acquired")], inputs=[log("a", "node01", 1), skipped])
+    read = cluster_data([event(1, "Quorum acquired")], inputs=[log("a", "node01", 1), skipped])
     assert verdict(read).sentence == "No failed operation found in 1 file"
     assert "b: skipped, permission denied" in shown(read)
 
@@ -148,7 +152,7 @@ def test_a_verdict_on_hostile_words_is_still_one():
 
 
 def with_target_roles(*resources, stopped, **roles):
-    """Return a quiet incident in which `stopped` is, with what is configured for each of `resources`."""
+    """Return the data of a quiet cluster in which `stopped` is, with what is configured for each of `resources`."""
     configured = [
         ConfiguredResource(
             name, None, kind, {}, {"target-role": roles[name]} if name in roles else {}, (), children, PLACE, {}
@@ -158,7 +162,7 @@ def with_target_roles(*resources, stopped, **roles):
     facts = FileFacts(PLACE.file, None, None, Configuration("cib", tuple(configured)))
     states = [ResourceState(name, role="Stopped") for name in stopped]
     shown = Snapshot("crm_mon.txt", "crm_mon-text", resources=states)
-    return data([event(1, "x")], inputs=[log("a", "n")], resources=states, facts=[facts], snapshots=[shown])
+    return cluster_data([event(1, "x")], inputs=[log("a", "n")], resources=states, facts=[facts], snapshots=[shown])
 
 
 PLACE = Source("node01/cib.xml", 9)
@@ -219,7 +223,7 @@ def test_why_something_does_not_run_is_the_verdict_and_advice_on_it_is_not():
 def test_why_a_node_is_down_is_the_verdict():
     nodes = [NodeState("node01", "online"), NodeState("node02", "OFFLINE")]
     shown = Snapshot("crm_mon.txt", "crm_mon-text", nodes=nodes)
-    away = data([event(1, "x")], inputs=[log("a", "n")], nodes=nodes, snapshots=[shown])
+    away = cluster_data([event(1, "x")], inputs=[log("a", "n")], nodes=nodes, snapshots=[shown])
     shutdown = NO_ROUTE._replace(rule="node-shutdown", severity="notice", title="node02 was shut down", resource=None)
     assert verdict(away, shutdown).sentence == "node02 was shut down"
     assert verdict(away, shutdown._replace(node="node01")).sentence == "No failed operation found in 1 file"

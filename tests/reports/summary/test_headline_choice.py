@@ -11,7 +11,17 @@ from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.history.final_status import Members, NodeOutage
 from ha_report.history.service_state import Outage, ServiceState
 from ha_report.results.finding import Claim, Depth
-from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, data, event, nic_none, of_rule, result
+from tests.reports.sample_data import (
+    FAILED_START,
+    NO_ROUTE,
+    VERSION,
+    agent,
+    cluster_data,
+    event,
+    nic_none,
+    of_rule,
+    result,
+)
 from tests.support.cluster_data import data_of
 
 CALM = ServiceState(None, has_status=True, members=Members(2, 2), resources=1, resources_running=1,
@@ -22,15 +32,15 @@ WARNING = of_rule(NO_ROUTE, "clock-skew", severity="warning", resource=None, nod
 
 
 def answer(**changes):
-    return state_lines_of(data([]), CALM._replace(**changes), has_failures=False)
+    return state_lines_of(cluster_data([]), CALM._replace(**changes), has_failures=False)
 
 
 def shown(resources=(WEB,), **states):
-    """Return an incident of which there is only a status."""
+    """Return cluster data with only a status."""
     nodes = [NodeState(name, state) for name, state in states.items()]
     known = {"nodes": nodes, "resources": list(resources)}
     status = Snapshot("crm_mon.txt", "crm_mon-text", **known)
-    return data(snapshots=[status], inputs=[InputFile(status.file)], **known)
+    return cluster_data(snapshots=[status], inputs=[InputFile(status.file)], **known)
 
 
 def verdict(made, *findings):
@@ -93,22 +103,22 @@ def test_the_errors_of_the_agent_come_first_among_the_lines_about_a_failure():
         result(34, "node02", "start", 1, 10, kind="action-failed", level="error"),
         agent(35, "Unable to find nic or netmask.", "error", 11),
     ]
-    assert [line.line for line in verdict(data(events, failed_operations=[FAILED_START])).evidence] == [11, 10]
+    assert [line.line for line in verdict(cluster_data(events, failed_operations=[FAILED_START])).evidence] == [11, 10]
 
 
 def test_only_fail_counts_above_zero_that_nothing_explains_speak_against_the_cluster():
     counts = [FailCount("web", "node01", "0"), FailCount("db", "node01", "2"), FailCount("mail", "node01", "1")]
-    assert list(fail_count_sentences(data(fail_counts=counts), {("db", "node01")})) == [
+    assert list(fail_count_sentences(cluster_data(fail_counts=counts), {("db", "node01")})) == [
         "Fail counts show failures that are not in these files: mail 1 on node01."
     ]
 
 
 def test_a_report_without_failures_says_which_nodes_and_time_its_files_cover():
     files = [InputFile(f"node{number}/messages", f"node{number}") for number in range(9, 0, -1)]
-    assert list(coverage_sentences(data([event(5, "Quorum acquired")]), files)) == [
+    assert list(coverage_sentences(cluster_data([event(5, "Quorum acquired")]), files)) == [
         "The files of node1, node2, node3 and 6 more cover 2026-11-23 02:01:05 UTC."
     ]
-    assert list(coverage_sentences(data([event(5, "Quorum acquired", time_us=None)]), files)) == []
+    assert list(coverage_sentences(cluster_data([event(5, "Quorum acquired", time_us=None)]), files)) == []
 
 
 @pytest.mark.parametrize("has_failed", [False, True])

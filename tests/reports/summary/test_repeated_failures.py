@@ -1,5 +1,5 @@
 from ha_report.content.summary.build_summary import group_failures
-from tests.reports.incidents import FAILED_START, repeating
+from tests.reports.sample_data import FAILED_START, repeating
 
 
 def test_failures_that_differ_only_in_time_and_call_are_one_row():

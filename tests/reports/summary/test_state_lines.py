@@ -16,7 +16,7 @@ from ha_report.wording.times import duration_text
 from reports.html.page import render
 from reports.markdown import ticket
 from reports.terminal import full_view
-from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, data, event, log, nic_none
+from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, cluster_data, event, log, nic_none
 
 SECOND = 1_000_000
 CALM = ServiceState(
@@ -36,7 +36,7 @@ def shown(has_failures=False, **changes):
     return [
         part.full_text
         for part in state_lines_of(
-            data([]),
+            cluster_data([]),
             CALM._replace(**changes),
             has_failures=has_failures,
         )
@@ -62,7 +62,9 @@ def healthy(**changes):
     nodes = [NodeState("node01", "online"), NodeState("node02", "online")]
     running = [ResourceState(name, role="Started", node="node01") for name in ("r_ip", "r_web")]
     status = Snapshot("node01/crm_mon.txt", "crm_mon-text", nodes=nodes, resources=running)
-    made = data([event(30, "x")], inputs=[log("a", "node01", 1)], nodes=nodes, resources=running, snapshots=[status])
+    made = cluster_data(
+        [event(30, "x")], inputs=[log("a", "node01", 1)], nodes=nodes, resources=running, snapshots=[status]
+    )
     return build_report(dataclasses.replace(made, **changes), [], version=VERSION)
 
 
@@ -142,7 +144,7 @@ def test_a_service_that_runs_where_it_has_an_error_may_be_out_of_reach(node, ans
 
 
 def test_the_header_counts_a_clone_once_as_the_answer_does():
-    made = data()
+    made = cluster_data()
     instances = [ResourceState("p_ping", role="Started", node=node) for node in ("node01", "node02")]
     report = build_report(dataclasses.replace(made, resources=instances), [], version=VERSION)
     assert report.state.resources == 1
@@ -161,4 +163,4 @@ def test_each_text_can_be_found_by_the_translators():
 
 
 def test_nothing_known_is_no_good_news():
-    assert build_report(data(), [], version=VERSION).state_lines[0].kind == "doubtful"
+    assert build_report(cluster_data(), [], version=VERSION).state_lines[0].kind == "doubtful"

@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice import Command
 from ha_report.results.finding import Aspect, Claim, Part, Topic
 from reports.terminal import default_view
 from reports.terminal.style import Terminal
-from tests.reports.incidents import NO_ROUTE, VERSION, data, nic_none
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none
 
 WORDS = "could not bind the socket"
 LINE = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 shop[7]: {WORDS}")
@@ -67,7 +67,7 @@ def test_the_cause_of_each_outage_is_listed_and_displaces_no_step(outages, liste
 
 def test_what_was_not_read_is_named_unless_nothing_is_lost():
     inputs = [InputFile("core", skipped="binary"), InputFile("copy", skipped="the same file as ha-log")]
-    text = shown(made=data(inputs=inputs))
+    text = shown(made=cluster_data(inputs=inputs))
     assert [line for line in text.splitlines() if line.startswith("!")] == ["! core: skipped, binary"]
 
 

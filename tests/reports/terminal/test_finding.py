@@ -12,7 +12,7 @@ from ha_report.results.finding import Aspect, Part
 from reports.terminal import brief_view, full_view
 from reports.terminal.style import Terminal, display_width
 from reports.text.language import language_of
-from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
+from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none
 
 WORDS = 'could not translate host name "db.example.org"'
 SAID = Evidence("node02/syslog", 138, f"Nov 23 02:01:35 node02 postgres[7]: {'x' * 20} FATAL: {WORDS}")

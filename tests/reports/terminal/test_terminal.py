@@ -5,7 +5,7 @@ from ha_report.cluster.model.core import FailCount, NodeState
 from ha_report.content.build_report import build_for_terminal, build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH
-from tests.reports.incidents import NO_ROUTE, VERSION, data, event, nic_none, quiet, repeating
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, repeating
 
 
 def shown(data, *findings):
@@ -45,13 +45,13 @@ def test_nothing_failed_is_told_with_what_was_read():
 
 def test_what_is_left_out_is_counted():
     kinds = [event(second, f"High CPU load {second}", level="error", kind=f"k{second}") for second in range(30)]
-    assert "... and 10 more events" in shown(data(kinds))
+    assert "... and 10 more events" in shown(cluster_data(kinds))
 
 
 def test_fail_counts_stand_with_their_node():
     counts = [FailCount("r_ip", "node02", "INFINITY", "1000000"), FailCount("r_app", "node02", "1", "3")]
     counts.append(FailCount("r_old", "node02", "0", last_failure="Mon Nov 23 02:51:26 2026"))
-    text = shown(data(nodes=[NodeState("node02", "online")], fail_counts=counts))
+    text = shown(cluster_data(nodes=[NodeState("node02", "online")], fail_counts=counts))
     assert "  node02 (online)\n    fail counts: r_ip INFINITY and r_app 1 (migration-threshold 3)\n" in f"{text}\n"
 
 

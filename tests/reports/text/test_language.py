@@ -18,7 +18,7 @@ from reports.markdown import ticket
 from reports.terminal import full_view as text
 from reports.text.language import LANGUAGES, language_of
 from tests.reports.html.parsed_page import Page
-from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
+from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none
 from tests.reports.samples import SAMPLES
 from tests.support.all_cases import LAB, each_case
 from tests.support.paths import ROOT
@@ -184,7 +184,7 @@ def test_what_only_english_has_is_marked_as_english():
 
 
 @pytest.mark.parametrize("name", SAMPLES)
-def test_every_incident_can_be_told_in_japanese(name):
+def test_every_sample_can_be_told_in_japanese(name):
     report = build_report(*SAMPLES[name](), version=VERSION)
     page = Page(html.render(report, "ja"))
     assert (page.unbalanced, page.stack) == ([], [])

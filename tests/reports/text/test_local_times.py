@@ -15,7 +15,7 @@ from reports.html.markup import phrase
 from reports.html.page import render
 from reports.markdown import ticket
 from reports.terminal import full_view
-from tests.reports.incidents import BEGIN_US, NO_ROUTE, VERSION, nic_none
+from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, nic_none
 
 TOKYO = timezone(timedelta(hours=9))
 LATER = NO_ROUTE._replace(title=Phrase("r_ip failed at {time}", time=format_time(BEGIN_US)))

@@ -7,22 +7,22 @@ from ha_report.content.timeline.build_timeline import MAX_BARS, MAX_MARKS, merge
 from ha_report.content.timeline.marks import merge_marks
 from reports.content.report_data import Lane, Mark
 from reports.timeline.affected_lanes import is_quiet, number_of_resources, with_members
-from tests.reports.incidents import (
+from tests.reports.sample_data import (
     BEGIN,
     BEGIN_US,
     FAILED_START,
     NO_ROUTE,
-    data,
+    cluster_data,
     event,
     quiet,
     repeating,
 )
-from tests.reports.timeline.long_incidents import months
+from tests.reports.timeline.long_histories import months
 from tests.reports.timeline.timelines import bar, node, second, start, stop, timeline_of
 
 
 def test_where_nothing_has_a_time_there_is_no_timeline():
-    assert timeline_of(data()) is None
+    assert timeline_of(cluster_data()) is None
     assert timeline_of(quiet()) is None
 
 
@@ -40,9 +40,9 @@ def test_the_focus_is_about_what_the_page_is_about():
 
 def test_a_few_failures_are_all_in_view_however_far_apart():
     far = FAILED_START._replace(time=BEGIN + timedelta(days=1))
-    assert timeline_of(data(failed_operations=[FAILED_START, far]), NO_ROUTE).focus is None
+    assert timeline_of(cluster_data(failed_operations=[FAILED_START, far]), NO_ROUTE).focus is None
     number = [FAILED_START._replace(time=BEGIN + timedelta(seconds=number), call=number) for number in range(20)]
-    assert timeline_of(data(failed_operations=[*number, far]), NO_ROUTE).focus is not None
+    assert timeline_of(cluster_data(failed_operations=[*number, far]), NO_ROUTE).focus is not None
 
 
 def test_lanes_in_which_nothing_happened_are_folded():
@@ -56,7 +56,7 @@ def test_lanes_in_which_nothing_happened_are_folded():
 
 def test_a_small_cluster_in_which_nothing_happened_is_not_folded():
     events = [start(0, "node01"), event(30, "x", kind="controller-state")]
-    made = timeline_of(data(events, nodes=[NodeState("node01", "online")]))
+    made = timeline_of(cluster_data(events, nodes=[NodeState("node01", "online")]))
     assert (len(made.nodes), len(made.resources), made.quiet_lanes) == (1, 1, ())
 
 
@@ -147,13 +147,13 @@ def test_members_of_groups_count_as_resources_and_instances_do_not(lanes, count)
 def test_a_snapshot_taken_soon_after_shows_how_it_ended():
     shown = Snapshot("crm_mon.txt", "crm_mon-text", BEGIN_US + 12_000_000)
     late = Snapshot("later.txt", "crm_mon-text", BEGIN_US + 3_600_000_000)
-    made = timeline_of(data([start(0, "node01"), stop(8, "node01")], snapshots=[shown, late]))
+    made = timeline_of(cluster_data([start(0, "node01"), stop(8, "node01")], snapshots=[shown, late]))
     assert made.end == datetime(2026, 11, 23, 2, 1, 12, tzinfo=timezone.utc)
 
 
 def test_letters_begin_with_the_nodes_that_have_a_lane():
     events = [node(0, "member", "zeta", "zeta"), event(30, "x", kind="controller-state", writer="zeta")]
     nodes = [NodeState("alpha", None), NodeState("zeta", "online"), NodeState("(null)", "online")]
-    made = timeline_of(data(events, nodes=nodes))
+    made = timeline_of(cluster_data(events, nodes=nodes))
     assert [lane.name for lane in made.nodes] == ["zeta"]
     assert made.letters == {"zeta": "A", "alpha": "B"}

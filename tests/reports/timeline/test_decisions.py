@@ -1,6 +1,6 @@
 from reports.content.report_data import Bar, Lane
 from reports.timeline.svg import Connection, connections
-from tests.reports.incidents import data, event
+from tests.reports.sample_data import cluster_data, event
 from tests.reports.timeline.timelines import second, start, stop, timeline_of
 
 
@@ -11,7 +11,7 @@ def planned(number, operation, places):
 
 def decisions(*events):
     """Return the decisions about r_ip, which starts on node01 in the second second."""
-    made = timeline_of(data([event(0, "x", kind="controller-state"), *events, event(60, "x", kind="quorum")]))
+    made = timeline_of(cluster_data([event(0, "x", kind="controller-state"), *events, event(60, "x", kind="quorum")]))
     marks = [mark for lane in (*made.resources, *made.quiet_lanes) for mark in lane.marks]
     return [
         (dict(mark.words)["how"], dict(mark.words)["places"], mark.time) for mark in marks if mark.kind == "decided"

@@ -11,7 +11,7 @@ from ha_report.content.timeline import density as density_module
 from ha_report.content.timeline.density import BINS, MAX_FINELY_COUNTED_LOGS, density_of
 from reports.html.page import render
 from reports.timeline.layout import ERRORS_HEIGHT, GAP, TimelineLayout
-from tests.reports.incidents import BEGIN, BEGIN_US, VERSION, data, event, nic_none
+from tests.reports.sample_data import BEGIN, BEGIN_US, VERSION, cluster_data, event, nic_none
 
 SECOND = 1_000_000
 MINUTES = timedelta(seconds=180)  # a second in each of the coarsest bins
@@ -36,7 +36,7 @@ def lines_of(level):
 
 
 def test_the_lines_of_every_log_are_added_up_in_their_bins():
-    made = data(inputs=[log("a", 3), log("b", 1)], counters={"a": counter(2.5, 2.5, 9.5), "b": counter(9.5)})
+    made = cluster_data(inputs=[log("a", 3), log("b", 1)], counters={"a": counter(2.5, 2.5, 9.5), "b": counter(9.5)})
     coarse, *_, fine = strip(made)
     assert lines_of(coarse) == {2: 2, 9: 2}
     assert lines_of(fine) == {90: 2, 342: 2}
@@ -51,7 +51,7 @@ def test_every_grain_tells_of_the_same_lines_and_errors():
 
 
 def test_events_tell_how_many_lines_a_log_has_that_is_compressed():
-    made = data([event(90, "x", line=901, file="a.gz")], inputs=[log("a.gz", 1000)])
+    made = cluster_data([event(90, "x", line=901, file="a.gz")], inputs=[log("a.gz", 1000)])
     counts = lines_of(strip(made)[0])
     assert sum(counts.values()) == 1000
     assert {counts[number] for number in range(90)} == {10}
@@ -59,17 +59,17 @@ def test_events_tell_how_many_lines_a_log_has_that_is_compressed():
 
 
 def test_of_a_log_of_which_nothing_is_known_its_events_are_its_lines():
-    made = data([event(second, "x") for second in (1.5, 1.5, 7.5)])
+    made = cluster_data([event(second, "x") for second in (1.5, 1.5, 7.5)])
     assert lines_of(strip(made)[0]) == {1: 2, 7: 1}
 
 
 def test_a_log_that_is_gone_is_told_by_its_events():
-    made = data([event(90, "x", line=501, file="a")], inputs=[log("a", 1000)], counters={"a": lambda _: []})
+    made = cluster_data([event(90, "x", line=501, file="a")], inputs=[log("a", 1000)], counters={"a": lambda _: []})
     assert sum(lines_of(strip(made)[0]).values()) == 1000
 
 
 def test_a_log_of_another_time_is_not_asked():
-    made = data(inputs=[log("a", 9, 200, 300)], counters={"a": lambda _: pytest.fail("asked")})
+    made = cluster_data(inputs=[log("a", 9, 200, 300)], counters={"a": lambda _: pytest.fail("asked")})
     assert strip(made)[0].counts == ()
 
 
@@ -81,13 +81,13 @@ def test_of_many_logs_fewer_borders_are_asked_for_and_no_line_is_lost():
         return counter(*range(1, 180))(borders)
 
     names = [f"log{number}" for number in range(MAX_FINELY_COUNTED_LOGS + 1)]
-    made = data(inputs=[log(name, 179) for name in names], counters=dict.fromkeys(names, count))
+    made = cluster_data(inputs=[log(name, 179) for name in names], counters=dict.fromkeys(names, count))
     assert sum(lines_of(strip(made)[0]).values()) == 179 * len(names)
     assert set(asked) == {BINS[-1] // density_module.COARSE_STEP + 1}
 
 
 def test_errors_stand_above_the_lines_and_have_a_scale_of_their_own():
-    made = data([event(2.5, "x")], inputs=[log("node01/pacemaker.log", 900)], counters={
+    made = cluster_data([event(2.5, "x")], inputs=[log("node01/pacemaker.log", 900)], counters={
         "node01/pacemaker.log": counter(*[2.5] * 900),
     })  # fmt: skip
     level = strip(made, [True])[0]
@@ -109,19 +109,19 @@ def test_the_page_says_what_is_counted():
 
 
 def test_only_errors_with_a_time_count_as_errors():
-    made = data([event(1.5, "x"), event(7.5, "x"), event(0, "x", time_us=None)])
+    made = cluster_data([event(1.5, "x"), event(7.5, "x"), event(0, "x", time_us=None)])
     assert strip(made, [False, True, True])[0].counts == ((1, 1, 0), (7, 1, 1))
 
 
 def test_a_line_in_the_very_last_moment_is_in_the_last_bin():
-    assert strip(data([event(180, "x")]), [True])[0].counts == ((179, 1, 1),)
+    assert strip(cluster_data([event(180, "x")]), [True])[0].counts == ((179, 1, 1),)
 
 
 def test_a_log_whose_lines_are_counted_is_not_counted_by_its_events_again():
-    made = data([event(2.5, "x", file="a", line=1)], inputs=[log("a", 2)], counters={"a": counter(2.5, 9.5)})
+    made = cluster_data([event(2.5, "x", file="a", line=1)], inputs=[log("a", 2)], counters={"a": counter(2.5, 9.5)})
     assert lines_of(strip(made)[0]) == {2: 1, 9: 1}
 
 
 def test_a_log_that_ends_as_the_timeline_begins_has_its_last_line_in_the_first_bin():
-    made = data(inputs=[log("a", 2, -60, 0)], counters={"a": counter(-60, 0)})
+    made = cluster_data(inputs=[log("a", 2, -60, 0)], counters={"a": counter(-60, 0)})
     assert lines_of(strip(made)[0]) == {0: 1}

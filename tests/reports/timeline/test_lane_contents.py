@@ -12,7 +12,7 @@ from ha_report.content.timeline.resource_lanes import outage_bars, subtract_bars
 from ha_report.history.periods import history_of
 from reports.content.report_data import Bar, Mark
 from reports.timeline.affected_lanes import with_members
-from tests.reports.incidents import BEGIN, BEGIN_US, FAILED_START, NO_ROUTE, START, data, event, log
+from tests.reports.sample_data import BEGIN, BEGIN_US, FAILED_START, NO_ROUTE, START, cluster_data, event, log
 from tests.reports.timeline.timelines import bar, kinds, node, second, start, stop, timeline_of
 
 END = event(60, "State transition", kind="controller-state")
@@ -21,7 +21,7 @@ IN_GROUP = [ResourceState(name, parent="g") for name in ("a", "b")]
 
 
 def lanes_of(*events, **known):
-    made = timeline_of(data([*sorted(events, key=lambda entry: entry.time_us), END], **known))
+    made = timeline_of(cluster_data([*sorted(events, key=lambda entry: entry.time_us), END], **known))
     return {lane.name: lane for lane in with_members(made.lanes)}
 
 
@@ -34,31 +34,31 @@ def failure(time, resource="r_ip", **changes):
 
 
 def test_a_timeline_needs_more_than_one_moment():
-    assert timeline_of(data([start(5, "node01")])) is None
+    assert timeline_of(cluster_data([start(5, "node01")])) is None
 
 
 def test_nodes_have_their_letters_in_the_order_of_their_numbers():
     names = [f"node{number}" for number in (1, 2, 3, 9, 10, 11)]
     events = [start(0, "node1"), stop(60, "node1")]
-    made = timeline_of(data(events, nodes=[NodeState(name, "online") for name in names]))
+    made = timeline_of(cluster_data(events, nodes=[NodeState(name, "online") for name in names]))
     assert made.letters == dict(zip(names, "ABCDEF", strict=True))
 
 
 def test_a_node_that_only_ran_a_resource_has_a_letter():
     events = [start(0, "node01"), start(5, "remote01", resource="web", writer="node01"), END]
-    assert timeline_of(data(events)).letters == {"node01": "A", "remote01": "B"}
+    assert timeline_of(cluster_data(events)).letters == {"node01": "A", "remote01": "B"}
 
 
 def test_the_focus_is_on_the_problems_around_the_headline():
     times = (0, 7200, 7500, 7800, 8100, 8400, 8700, 9000, 20_000, 20_010, 20_020, 20_030, 30_000)
-    made = data([start(0, "node01")], failed_operations=[failure(time) for time in times])
+    made = cluster_data([start(0, "node01")], failed_operations=[failure(time) for time in times])
     assert timeline_of(made, NO_ROUTE._replace(time=second(8100))).focus == (second(6750), second(9450))
 
 
 def test_a_failure_has_its_words_and_its_lines_those_of_the_log_of_its_node_first():
     places = (Source("node02/crm_mon.txt", 3), Source("node01/pacemaker.log", 7), Source("node02/pacemaker.log", 9))
     rows = {place: START._replace(file=place.file, line=place.line) for place in places[1:]}
-    [mark] = failure_marks(data(failed_operations=[FAILED_START._replace(sources=places)]), rows)["r_ip"]
+    [mark] = failure_marks(cluster_data(failed_operations=[FAILED_START._replace(sources=places)]), rows)["r_ip"]
     assert [line.line for line in mark.evidence] == [9, 7, 3]
     assert dict(mark.words) == {
         "sentence": "r_ip failed to start on node02",
@@ -67,7 +67,7 @@ def test_a_failure_has_its_words_and_its_lines_those_of_the_log_of_its_node_firs
 
 
 def test_failures_are_marked_in_order_of_time():
-    marks = failure_marks(data(failed_operations=[failure(9), failure(5)]), {})["r_ip"]
+    marks = failure_marks(cluster_data(failed_operations=[failure(9), failure(5)]), {})["r_ip"]
     assert [mark.time for mark in marks] == [second(5), second(9)]
 
 
@@ -86,21 +86,23 @@ def test_the_marks_of_a_node_are_in_order_of_time_and_need_one():
         event(10, "Operation 'reboot' targeting node01 by node02: OK", kind="fencing-result", status="OK", writer="node02"),
         event(0, "Quorum acquired", kind="quorum", value="acquired", time_us=None),
     ]  # fmt: skip
-    assert [mark.kind for mark in node_marks(data(events))["node01"]] == ["quorum-lost", "fenced"]
+    assert [mark.kind for mark in node_marks(cluster_data(events))["node01"]] == ["quorum-lost", "fenced"]
 
 
 @pytest.mark.parametrize(("status", "kind"), [("Complete", "transition"), ("Stopped", "stopped")])
 def test_a_transition_is_marked_with_its_number_its_end_and_its_line(status, kind):
     ended = event(5, f"Transition 7: {status}", kind="transition-ended", value="7", status=status)
     words = (("number", "7"), ("status", status), ("node", "node01"))
-    assert transition_marks(data([ended])) == [Mark(second(5), kind, words, ((ended.file, ended.line, ended.text),))]
+    assert transition_marks(cluster_data([ended])) == [
+        Mark(second(5), kind, words, ((ended.file, ended.line, ended.text),))
+    ]
 
 
 def test_transitions_beyond_the_limit_are_counted_in_the_marks_of_their_status():
     seconds = range(MAX_TRANSITIONS * 3)
     status = ("Complete", "Complete", "Stopped")
     ended = [event(at, "x", kind="transition-ended", value=str(at), status=status[at % 3]) for at in seconds]
-    marks = transition_marks(data(ended))
+    marks = transition_marks(cluster_data(ended))
     assert len(marks) <= 2 * (MAX_TRANSITIONS + 1)
     assert sum(mark.occurrences for mark in marks if mark.kind == "stopped") == MAX_TRANSITIONS
     assert sum(mark.occurrences for mark in marks) == len(seconds)
@@ -125,11 +127,11 @@ def test_lines_are_missing_where_a_node_joins_and_none_of_its_logs_says_so(value
     events = [node(3600, value, "node02", "node01"), *[event(3601, "x", writer="node02")] * logged_there]
     file = log("node02/ha-log", "node02")
     file.gaps_us = [(BEGIN_US, BEGIN_US + 7200 * 1_000_000)]
-    assert bool(log_gap_bars(data(events, inputs=[file]))) is missing
+    assert bool(log_gap_bars(cluster_data(events, inputs=[file]))) is missing
 
 
 def bars_of_node01(*events):
-    made = data(events, nodes=[NodeState("node01", None)])
+    made = cluster_data(events, nodes=[NodeState("node01", None)])
     bars = list(node_bars(history_of(made).nodes.get("node01", ()), node_spans(made, "node01"), {}, END.time_us))
     return [(*span, bar.is_dc) for span, bar in zip(spans(bars), bars, strict=True)]
 
@@ -181,7 +183,7 @@ def test_doubts_cover_a_bar_in_any_order_and_though_they_lie_inside_each_other()
 
 @pytest.mark.parametrize(("failed", "expected"), [((20, 10), [(10, 30, "down")]), ((30,), [])])
 def test_a_resource_is_down_from_its_first_failed_start_until_it_runs(failed, expected):
-    made = data([start(30, "node01"), END], failed_operations=[failure(time) for time in failed])
+    made = cluster_data([start(30, "node01"), END], failed_operations=[failure(time) for time in failed])
     assert spans([bar for bar in outage_bars(made, {}, END.time_us)["r_ip"] if bar.state == "down"]) == expected
 
 

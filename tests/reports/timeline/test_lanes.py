@@ -3,11 +3,11 @@ import pytest
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
 from ha_report.cluster.model.core import InputFile, NodeState, ResourceState, Snapshot, Source
-from tests.reports.incidents import (
+from tests.reports.sample_data import (
     BEGIN,
     BEGIN_US,
     NO_ROUTE,
-    data,
+    cluster_data,
     event,
     nic_none,
     result,
@@ -47,7 +47,7 @@ def test_a_node_is_starting_then_online_then_the_dc():
         event(3, "Taking over DC status", kind="dc-takeover"),
         event(9, "State transition", kind="controller-state"),
     ]
-    [lane] = timeline_of(data(events, nodes=[NodeState("node01", "online")])).nodes
+    [lane] = timeline_of(cluster_data(events, nodes=[NodeState("node01", "online")])).nodes
     assert states(lane) == [(1, "starting", False), (2, "online", False), (3, "online", True)]
 
 
@@ -58,7 +58,7 @@ def test_a_node_that_another_lost_is_lost_until_it_is_back():
         node(20, "member", "node02", "node01"),
         event(30, "State transition", kind="controller-state"),
     ]
-    lanes = {lane.name: lane for lane in timeline_of(data(events, nodes=[NodeState("node02", "online")])).nodes}
+    lanes = {lane.name: lane for lane in timeline_of(cluster_data(events, nodes=[NodeState("node02", "online")])).nodes}
     assert states(lanes["node02"]) == [(0, "online", False), (10, "lost", False), (20, "online", False)]
     assert kinds(lanes["node02"]) == ["lost"]
 
@@ -71,7 +71,7 @@ def test_standby_lasts_until_the_scheduler_sees_the_node_online():
             for number, value in ((1, "online"), (5, "standby"), (6, "standby"), (8, "online"), (9, "online"))
         ),
     ]
-    lanes = {lane.name: lane for lane in timeline_of(data(events, nodes=[NodeState("node02", "online")])).nodes}
+    lanes = {lane.name: lane for lane in timeline_of(cluster_data(events, nodes=[NodeState("node02", "online")])).nodes}
     assert states(lanes["node02"]) == [(0, "online", False), (5, "standby", False), (8, "online", False)]
 
 
@@ -83,7 +83,7 @@ def test_quorum_is_marked_when_lost_and_when_back_but_not_as_the_cluster_starts(
         event(0, "Starting Pacemaker", kind="stack-started"),
         quorum(5, "lost"), quorum(9, "acquired"), quorum(40, "lost"), quorum(60, "acquired"), quorum(62, "acquired"),
     ]  # fmt: skip
-    [lane] = timeline_of(data(events, nodes=[NodeState("node01", "online")])).nodes
+    [lane] = timeline_of(cluster_data(events, nodes=[NodeState("node01", "online")])).nodes
     assert [(mark.kind, mark.time) for mark in lane.marks] == [("quorum-lost", second(40)), ("quorum", second(60))]
 
 
@@ -93,7 +93,7 @@ def test_a_fenced_node_is_marked_with_who_fenced_it():
         event(10, "Operation 'reboot' targeting node02 by node01: OK", kind="fencing-result", node="node02", status="OK", value="node01"),
         event(30, "State transition", kind="controller-state"),
     ]  # fmt: skip
-    lanes = {lane.name: lane for lane in timeline_of(data(events, nodes=[NodeState("node02", "online")])).nodes}
+    lanes = {lane.name: lane for lane in timeline_of(cluster_data(events, nodes=[NodeState("node02", "online")])).nodes}
     [mark] = lanes["node02"].marks
     assert (mark.kind, dict(mark.words)["sentence"]) == ("fenced", "node02 was fenced by node01")
     assert states(lanes["node02"]) == [(0, "online", False), (10, "fenced", False)]
@@ -101,7 +101,7 @@ def test_a_fenced_node_is_marked_with_who_fenced_it():
 
 def test_a_resource_that_ran_nowhere_is_down_in_between():
     events = [start(0, "node01"), stop(10, "node01"), start(25, "node02"), event(30, "x", kind="controller-state")]
-    [lane] = timeline_of(data(events)).resources
+    [lane] = timeline_of(cluster_data(events)).resources
     assert [(bar.state, bar.node) for bar in lane.bars] == [
         ("started", "node01"),
         ("down", None),
@@ -111,7 +111,7 @@ def test_a_resource_that_ran_nowhere_is_down_in_between():
 
 def test_a_resource_on_two_nodes_at_once_has_a_track_for_each():
     events = [start(0, "node01"), start(10, "node02"), stop(20, "node01"), event(30, "x", kind="controller-state")]
-    [lane] = timeline_of(data(events)).resources
+    [lane] = timeline_of(cluster_data(events)).resources
     assert [(bar.state, bar.node, bar.track, bar.tracks) for bar in lane.bars] == [
         ("started", "node01", 0, 2),
         ("started", "node02", 1, 2),
@@ -138,7 +138,7 @@ def test_a_group_is_one_lane_with_its_members_folded_in():
         event(30, "x", kind="controller-state"),
     ]  # fmt: skip
     facts = configured(("g", "group", ("a", "b")), ("a", "primitive", ()), ("b", "primitive", ()))
-    [lane] = timeline_of(data(events, facts=facts)).resources
+    [lane] = timeline_of(cluster_data(events, facts=facts)).resources
     assert (lane.name, lane.kind, [member.name for member in lane.members]) == ("g", "group", ["a", "b"])
     placed = [(bar.state, bar.node) for bar in lane.bars]
     assert placed == [("part", "node01"), ("started", "node01"), ("down", None), ("started", "node02")]
@@ -153,7 +153,7 @@ def test_a_clone_counts_its_nodes_and_names_the_promoted_one():
         result(5, "node02", "promote", 0, 5, resource="r"), event(30, "x", kind="controller-state"),
     ]  # fmt: skip
     facts = configured(("c", "master", ("r",)), ("r", "primitive", ()))
-    [lane] = timeline_of(data(events, facts=facts)).resources
+    [lane] = timeline_of(cluster_data(events, facts=facts)).resources
     assert [(bar.state, bar.node, bar.quantity) for bar in lane.bars] == [
         ("clone", None, 1), ("clone", None, 2), ("promoted", "node02", 2),
     ]  # fmt: skip
@@ -169,7 +169,7 @@ def silent(*events):
     around = [event(number, "x", kind="controller-state", writer="node02") for number in (5, 2 * HOUR)]
     events = sorted([*around, *events], key=lambda shown: shown.time_us)
     files = [InputFile("node02/ha-log", "node02", gaps_us=[gap])]
-    made = timeline_of(data(events, inputs=files, nodes=[NodeState("node02", "online")]))
+    made = timeline_of(cluster_data(events, inputs=files, nodes=[NodeState("node02", "online")]))
     lanes = {lane.name: lane for lane in (*made.nodes, *made.quiet_lanes)}
     return [(bar.begin, bar.end) for bar in lanes["node02"].bars if bar.state == "silent"]
 
@@ -201,7 +201,7 @@ def test_where_no_log_tells_anything_snapshots_make_a_timeline():
         )
         for number in (0, 10)
     ]  # fmt: skip
-    made = timeline_of(data(snapshots=shown, nodes=shown[0].nodes, resources=shown[0].resources))
+    made = timeline_of(cluster_data(snapshots=shown, nodes=shown[0].nodes, resources=shown[0].resources))
     assert (made.begin, made.end) == (BEGIN, second(600))
     assert states(made.nodes[0]) == [(0, "online", False)]
     assert [(bar.node, bar.end) for bar in made.resources[0].bars] == [("node01", second(600))]
@@ -220,7 +220,7 @@ def test_a_node_was_online_only_as_long_as_snapshots_show_it_so(states, expected
         Snapshot(f"{number}.txt", "crm_mon-text", BEGIN_US + number * 60_000_000, nodes=[NodeState("node01", state)])
         for number, state in enumerate(states)
     ]
-    [lane] = timeline_of(data(snapshots=snapshots, nodes=snapshots[0].nodes)).nodes
+    [lane] = timeline_of(cluster_data(snapshots=snapshots, nodes=snapshots[0].nodes)).nodes
     times = [((bar.begin - BEGIN).total_seconds(), (bar.end - BEGIN).total_seconds(), bar.state) for bar in lane.bars]
     assert times == expected
 
@@ -228,7 +228,7 @@ def test_a_node_was_online_only_as_long_as_snapshots_show_it_so(states, expected
 def test_a_node_that_a_status_shows_offline_is_online_again_when_its_controller_writes():
     up = event(1, "Taking over DC status", kind="dc-takeover", node="node01", writer="node01")
     shown = Snapshot("a.txt", "crm_mon-text", BEGIN_US + 30_000_000, nodes=[NodeState("node01", "OFFLINE")])
-    made = data(
+    made = cluster_data(
         [up, event(40, "x", kind="controller-state"), event(60, "x", kind="quorum")],
         snapshots=[shown],
         nodes=shown.nodes,

@@ -9,11 +9,11 @@ from reports.content.report_data import Bar, Lane, Mark
 from reports.html.page import render
 from reports.timeline.layout import MARK_PRIORITY, TimelineLayout, duration_text, ticks
 from tests.facts.fact_references import NO_FACTS
-from tests.reports.incidents import (
+from tests.reports.sample_data import (
     BEGIN,
     BEGIN_US,
     VERSION,
-    data,
+    cluster_data,
     event,
     nic_none,
 )
@@ -102,7 +102,7 @@ def test_a_length_of_time_is_told_in_two_units_at_most(seconds, text):
 def test_words_from_logs_are_made_visible_in_the_timeline():
     text = "r\u202e\x1b[2J<b>"
     events = [start(0, "node01", resource=text), event(30, "x", kind="controller-state")]
-    html = render(build_report(data(events), [], version=VERSION))
+    html = render(build_report(cluster_data(events), [], version=VERSION))
     begin = html.index('<section id="timeline"')
     section = html[begin : html.index("</section>", begin)]
     assert "r\\u202e\\x1b[2J&lt;b&gt;" in section
@@ -117,7 +117,7 @@ def test_what_a_single_snapshot_shows_has_a_width_that_can_be_seen():
         )
         for number, on in enumerate(("node01", "node02"))
     ]  # fmt: skip
-    made = timeline_of(data(snapshots=shown, nodes=shown[0].nodes, resources=shown[0].resources))
+    made = timeline_of(cluster_data(snapshots=shown, nodes=shown[0].nodes, resources=shown[0].resources))
     [first, second_] = made.resources[0].bars
     assert (first.node, second_.node, first.begin == first.end) == ("node01", "node02", True)
     assert TimelineLayout(made, lambda _: None).box(first).width == "16"
@@ -125,7 +125,7 @@ def test_what_a_single_snapshot_shows_has_a_width_that_can_be_seen():
 
 def test_a_lane_that_shows_two_bars_at_once_is_higher_and_each_has_half_of_it():
     events = [start(0, "node01"), start(10, "node02"), stop(20, "node01"), event(30, "x", kind="controller-state")]
-    made = timeline_of(data(events))
+    made = timeline_of(cluster_data(events))
     layout, [lane] = TimelineLayout(made, lambda _: None), made.resources
     height = layout.height(lane.bars)
     boxes = [layout.box(state, height) for state in lane.bars]

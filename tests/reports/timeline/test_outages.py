@@ -8,7 +8,7 @@ from ha_report.cluster.model.configuration import Configuration, ConfiguredResou
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot, Source
 from ha_report.content.build_report import build_report
 from reports.html.page import render
-from tests.reports.incidents import BEGIN_US, FAILED_START, VERSION, data, event, result
+from tests.reports.sample_data import BEGIN_US, FAILED_START, VERSION, cluster_data, event, result
 from tests.reports.timeline.timelines import node, second, start, stop, timeline_of
 
 END = event(60, "x", kind="controller-state")
@@ -45,25 +45,25 @@ def bars(made):
 )
 def test_a_resource_that_did_not_start_again_is_down_stopped_on_purpose_or_removed(facts, state):
     orphaned = state == "removed"
-    made = data([start(0, "node01"), stop(10, "node01"), END], facts=facts, **shown(orphaned=orphaned))
+    made = cluster_data([start(0, "node01"), stop(10, "node01"), END], facts=facts, **shown(orphaned=orphaned))
     assert bars(timeline_of(made)) == [("started", "node01", 0), (state, None, 10)]
 
 
 def test_a_resource_that_no_file_shows_stopped_is_not_called_down():
     events = [start(0, "node02"), node(10, "lost", "node02", "node01"), END]
-    made = data(events, nodes=[NodeState("node01", "online"), NodeState("node02", "UNCLEAN (offline)")])
+    made = cluster_data(events, nodes=[NodeState("node01", "online"), NodeState("node02", "UNCLEAN (offline)")])
     assert bars(timeline_of(made)) == [("started", "node02", 0), ("unsure", None, 10)]
 
 
 def test_after_a_failed_stop_a_resource_possibly_runs_on_its_node():
     failed = FAILED_START._replace(operation="stop", node="node01", time=second(10))
-    made = data([start(0, "node01"), result(10, "node01", "stop", 1, 9), END], failed_operations=[failed])
+    made = cluster_data([start(0, "node01"), result(10, "node01", "stop", 1, 9), END], failed_operations=[failed])
     assert bars(timeline_of(made)) == [("started", "node01", 0), ("possibly", "node01", 10)]
 
 
 def test_an_outage_that_a_failed_start_interrupts_is_dated_as_in_the_headline():
     events = [start(0, "node01"), stop(10, "node01"), result(20, "node02", "start", 1, 20), stop(25, "node02"), END]
-    made = data(events, failed_operations=[FAILED_START._replace(time=second(20))], **shown())
+    made = cluster_data(events, failed_operations=[FAILED_START._replace(time=second(20))], **shown())
     assert bars(timeline_of(made))[1:] == [("down", None, 10), ("possibly", "node02", 20), ("down", None, 25)]
     assert set(re.findall(r"down since ([\d:]+)", render(build_report(made, [], version=VERSION)))) == {"02:01:10"}
 
@@ -71,7 +71,7 @@ def test_an_outage_that_a_failed_start_interrupts_is_dated_as_in_the_headline():
 def test_fencing_settles_that_a_resource_does_not_run():
     failed = FAILED_START._replace(operation="stop", node="node01", time=second(10))
     fenced = event(20, "x", kind="fencing-result", node="node01", status="OK", value="node02", writer="node02")
-    made = data([start(0, "node01"), fenced, start(25, "node02"), END], failed_operations=[failed])
+    made = cluster_data([start(0, "node01"), fenced, start(25, "node02"), END], failed_operations=[failed])
     assert bars(timeline_of(made)) == [
         ("started", "node01", 0),
         ("possibly", "node01", 10),
@@ -82,7 +82,7 @@ def test_fencing_settles_that_a_resource_does_not_run():
 
 def test_a_resource_that_never_started_is_down_from_its_first_failed_start():
     failed = [FAILED_START._replace(time=second(number)) for number in (20, 10)]
-    made = data([event(0, "x", kind="controller-state"), END], failed_operations=failed, **shown())
+    made = cluster_data([event(0, "x", kind="controller-state"), END], failed_operations=failed, **shown())
     assert bars(timeline_of(made)) == [("down", None, 10)]
 
 
@@ -90,7 +90,7 @@ def test_a_resource_that_a_status_shows_running_may_have_run_elsewhere_when_its_
     known = shown()
     running = [ResourceState("r_ip", None, "Started", "node01")]
     known["snapshots"] = [replace(known["snapshots"][0], resources=running)]
-    made = data([END], failed_operations=[FAILED_START], **(known | {"resources": running}))
+    made = cluster_data([END], failed_operations=[FAILED_START], **(known | {"resources": running}))
     assert "down" not in [state for state, _, _ in bars(timeline_of(made))]
 
 
@@ -99,6 +99,6 @@ def test_a_group_that_never_ran_is_down_like_its_members():
     member = ConfiguredResource("r_ip", None, "primitive", {}, {}, (), (), Source("cib", 2), {})
     facts = [FileFacts("cib", "node01", None, Configuration("crm", (group, member)))]
     failed = [FAILED_START._replace(operation="monitor", time=second(10))]
-    made = data([event(0, "x", kind="controller-state"), END], failed_operations=failed, facts=facts, **shown())
+    made = cluster_data([event(0, "x", kind="controller-state"), END], failed_operations=failed, facts=facts, **shown())
     [lane] = timeline_of(made).resources
     assert [(bar.state, bar.begin) for bar in lane.bars] == [("down", second(10))]

@@ -5,8 +5,8 @@ from ha_report.content.build_report import build_report
 from reports.terminal.full_view import lines
 from reports.terminal.style import WIDTH
 from reports.timeline import terminal_plot
-from tests.reports.incidents import NO_ROUTE, VERSION, data, event, nic_none, quiet, result
-from tests.reports.timeline.long_incidents import months
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, result
+from tests.reports.timeline.long_histories import months
 
 
 def timeline(made):
@@ -59,7 +59,7 @@ def test_the_legend_explains_the_signs_that_are_there_and_no_others():
 
 
 def test_downtime_is_a_line_between_two_letters():
-    made = data(
+    made = cluster_data(
         [
             result(0, "node01", "start", 0, 1),
             result(20, "node01", "stop", 0, 2),
@@ -103,7 +103,7 @@ def test_without_times_there_is_no_plot():
 
 def test_lines_are_counted_in_every_column():
     events = [event(number, "x", kind="controller-state") for number in range(61)]
-    made = timeline(data(events, nodes=[NodeState("node01", "online")]))
+    made = timeline(cluster_data(events, nodes=[NodeState("node01", "online")]))
     row = terminal_plot.rows(made)[-1]
     assert row.name == "log lines"
     assert " " not in row.cells

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from ha_report.content.build_report import build_report
 from reports.content.report_data import Bar
-from tests.reports.incidents import BEGIN, VERSION, event, result
+from tests.reports.sample_data import BEGIN, VERSION, event, result
 
 
 def second(number):

@@ -3,7 +3,7 @@
 from datetime import datetime, timezone
 
 from ha_report.cluster.model.core import FailedOperation, NodeState, ResourceState, Source
-from tests.reports.incidents import BEGIN_US, data, event, log, result
+from tests.reports.sample_data import BEGIN_US, cluster_data, event, log, result
 
 DAY = 86_400
 
@@ -48,7 +48,7 @@ def lost(nodes, days):
 
 
 def months(nodes=32, resources=200, days=90, events=0):
-    """Return an incident of that size, filled up with transitions to as many events."""
+    """Return cluster data of that size, filled up with transitions to as many events."""
     nodes, resources = names("node", nodes), names("rsc", resources)
     all_events = [event(1, f"Node {node} state is now member", value="member", node=node, line=1) for node in nodes]
     for number, resource in enumerate(resources):
@@ -63,7 +63,7 @@ def months(nodes=32, resources=200, days=90, events=0):
         for number in range(filling)
     ]  # fmt: skip
     all_events.sort(key=lambda entry: entry.time_us)
-    return data(
+    return cluster_data(
         all_events,
         failed_operations=failures_of(all_events),
         nodes=[NodeState(node, "online") for node in nodes],

@@ -1,4 +1,4 @@
-"""Turns an incident and its findings into rows of the index."""
+"""Turns a bundle's data and findings into rows of the index."""
 
 import hashlib
 import re

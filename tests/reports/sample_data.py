@@ -1,4 +1,4 @@
-"""Incidents written by hand, for the reports' tests and for looking at the page."""
+"""Made-up cluster data, for the reports' tests and for looking at the page."""
 
 from datetime import datetime, timezone
 
@@ -100,8 +100,8 @@ def of_rule(finding, name, **changes):
     return finding._replace(rule=name, claim=Claim(rule.topic, rule.depth), **changes)
 
 
-def data(events=(), **changes):
-    """Return an incident in which nothing is known but what `changes` say."""
+def cluster_data(events=(), **changes):
+    """Return cluster data in which nothing is known but what `changes` say."""
     times = [event.time_us for event in events if event.time_us is not None]
     empty = {
         "sources": ["bundle"], "failed_operations": [], "cluster": ClusterFacts(), "nodes": [], "resources": [],
@@ -181,13 +181,13 @@ def log(path, node, events=0, undecoded=0):
 
 
 def nic_none():
-    """Return a whole incident: one failed start, the cause known, the resource moved to the other node."""
+    """Return the data of a whole incident: one failed start, the cause known, the resource moved to the other node."""
     resource = ResourceState(
         "r_ip", "ocf:heartbeat:IPaddr2", "Started", "node01", managed=True, failed=False, blocked=False
     )
     versions = {"pacemaker": "2.1.5", "corosync": "3.1.7", "resource_agents": "4.12.0", "crmsh": "4.4.1"}
     nodes = [NodeState("node01", "online", ("DC",), 0.0), NodeState("node02", "online", (), 0.2)]
-    return data(
+    return cluster_data(
         sorted(nic_none_events(), key=lambda details: details.time_us),
         sources=["lab/nic-none-one"],
         failed_operations=[FAILED_START],
@@ -210,14 +210,14 @@ def nic_none():
 
 
 def quiet():
-    """Return an incident in which nothing failed."""
-    return data(
+    """Return cluster data in which nothing failed."""
+    return cluster_data(
         [event(28.735, "Quorum acquired", kind="quorum", line=144)], inputs=[log("pacemaker.log", "node01", 1, 1)]
     )
 
 
 def repeating(times=334):
-    """Return an incident with a monitor that failed over and over, and no rule that knows why."""
+    """Return cluster data with a monitor that failed over and over, and no rule that knows why."""
     monitor = {"operation": "monitor", "interval_ms": 10_000, "rc": 7, "reason": None}
     events = [
         START._replace(
@@ -233,7 +233,7 @@ def repeating(times=334):
         )
         for details in events
     ]  # fmt: skip
-    return data(events, failed_operations=failures, inputs=[log("node02/pacemaker.log", "node02", times)])
+    return cluster_data(events, failed_operations=failures, inputs=[log("node02/pacemaker.log", "node02", times)])
 
 
 HOSTILE = (
@@ -248,7 +248,7 @@ HOSTILE = (
 
 
 def hostile():
-    """Return an incident written by somebody who means harm, in every text there is."""
+    """Return cluster data written by somebody who means harm, in every text there is."""
     everything = " ".join(HOSTILE)
     events = [
         event(
@@ -268,7 +268,7 @@ def hostile():
         FailedOperation(text, text, text, 1, text, 1, 1, text, text, text, BEGIN, (Source(text, 1),))
         for text in HOSTILE
     ]
-    return data(
+    return cluster_data(
         events,
         sources=[everything],
         failed_operations=failures,
@@ -291,7 +291,7 @@ def hostile_finding():
 
 
 def crowded(number=5_000):
-    """Return an incident with many events, of which one in the middle failed."""
+    """Return cluster data with many events, of which one in the middle failed."""
     routine = [
         event(second / 4, f"Node node{second % 7:02} state is now member", node=f"node{second % 7:02}", line=second + 1)
         for second in range(number)
@@ -299,7 +299,7 @@ def crowded(number=5_000):
     middle = number // 2
     routine[middle] = START._replace(time_us=routine[middle].time_us, line=middle + 1)
     failed = [FAILED_START._replace(sources=(Source(START.file, middle + 1),))] if number else []
-    return data(routine, failed_operations=failed, inputs=[log("node01/pacemaker.log", "node01", number)])
+    return cluster_data(routine, failed_operations=failed, inputs=[log("node01/pacemaker.log", "node01", number)])
 
 
 def large_cluster():
@@ -352,7 +352,7 @@ def large_cluster():
     quorum = Finding("quorum-lost", "warning", "certain", "The partition of three nodes had no quorum for 41 s",
                      "Three of six nodes are no majority.", time=BEGIN, evidence=(Evidence("a/messages", 1, "Quorum lost"),),
                      remedy=("Add a quorum device.",))  # fmt: skip
-    return data(
+    return cluster_data(
         sorted(events, key=lambda details: details.time_us),
         failed_operations=sorted(failures, key=lambda failed: failed.time),
         cluster=ClusterFacts(
@@ -367,7 +367,7 @@ def large_cluster():
 
 
 def long_story(rounds=40):
-    """Return an incident in which a resource moved back and forth."""
+    """Return cluster data in which a resource moved back and forth."""
     events = [
         result(
             60 * number + second,
@@ -380,4 +380,4 @@ def long_story(rounds=40):
         for number in range(rounds)
         for second, operation in ((0, "start"), (1, "stop"))
     ]
-    return data(events, inputs=[log("node01/pacemaker.log", "node01", len(events))])
+    return cluster_data(events, inputs=[log("node01/pacemaker.log", "node01", len(events))])

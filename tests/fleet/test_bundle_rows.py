@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.fleet.bundle_analysis import Task, analyse, failed_bundle
-from ha_report.fleet.incident_rows import whole_word_pattern, without_names
+from ha_report.fleet.bundle_rows import whole_word_pattern, without_names
 from ha_report.fleet.index import opened_for_writing
 from tests.fleet.indexing import files_of, index, sql
 from tests.fleet.small_bundles import result, small_bundle
