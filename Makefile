@@ -50,7 +50,7 @@ help:
 	@echo '  make findings          re-record the expected outputs; review the diff before committing'
 	@echo '  make screenshots       retake the screenshots in docs/ (needs Chromium)'
 	@echo 'Measurements:'
-	@echo '  make bench             compare speed with release 0.3.0, or with AGAINST=COMMIT'
+	@echo '  make bench             compare speed with b8b0195a or AGAINST=COMMIT; ARGS=--quick for the main rows'
 	@echo '  make accuracy          score the diagnosis against the stored failures'
 	@echo '  make truth SEEDS=1-20  record random events on lab clusters and verify the reported facts (needs root)'
 	@echo '  make mutants           run mutation tests'
@@ -153,7 +153,7 @@ accuracy: $(TOOLS)
 	$(BIN)/python -m benchmarks.field $(ARGS)
 
 bench: $(TOOLS)
-	$(BIN)/python benchmarks/table.py $(or $(AGAINST),e390e8b4) $(ARGS)
+	$(BIN)/python benchmarks/table.py $(or $(AGAINST),b8b0195a) $(ARGS)
 
 locked:
 	@$(PYTHON) -m venv --clear $(VENV)

@@ -1,4 +1,4 @@
-"""How fast ha-report is beside other programs, as ratios measured in one run: the same machine, the same files, turn by turn.
+"""How fast ha-report is beside other programs, as ratios measured in one run: the same machine, the same files, by the clock.
 
 python benchmarks/run.py        logs of 100 MB and 1 GB; `--sizes 100M,1G,4G` for others, `--quick` for small ones
 python benchmarks/run.py --only sparse,memory --keep /tmp/logs
@@ -89,7 +89,7 @@ class Bench:
         return ["rg", "--count", "--fixed-strings", "--file", str(self.anchors), str(path)]
 
     def medians(self, commands, scale=None):
-        """Return how long commands take, measured turn by turn; `scale` is for those that are given a part."""
+        """Return how long commands take, measured one after another; `scale` is for those that are given a part."""
         took = {label: [] for label in commands}
         for _ in range(self.rounds):
             for label, command in commands.items():

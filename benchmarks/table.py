@@ -1,11 +1,13 @@
-"""Prints the times for docs/performance.md: the same reports by this checkout and by earlier commits, turn by turn.
+"""Prints the times for docs/performance.md: the same commands in this checkout and in earlier commits.
 
-python benchmarks/table.py e390e8b4
+python benchmarks/table.py b8b0195a
+python benchmarks/table.py HEAD --quick
 python benchmarks/table.py HEAD --only small,debug
 python benchmarks/table.py --only packages        what each package of the extra `fast` saves
-python benchmarks/table.py HEAD --scale 0.005      tiny inputs and one round, to see that it works
+python benchmarks/table.py HEAD --scale 0.005 --seconds 0    tiny inputs and one round, to see that it works
 python benchmarks/table.py HEAD --inputs /var/tmp/bench --seconds 10     reuses its inputs, and repeats only short rows
 
+The commands of a row take turns on one core, unless the row says "by the clock".
 All commits run with the packages of this environment.  The inputs take 6 GB.
 """
 
@@ -17,11 +19,13 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Mapping, Sequence
 from math import inf
+from operator import truediv
 from pathlib import Path
 from statistics import median
-from typing import NamedTuple
 
+from costs import Command, Cost, by_clock, taking_turns
 from measure import ROOT, environment
 
 MB, GB = 10**6, 10**9
@@ -42,33 +46,20 @@ with open(sys.argv[1], "rb") as plain, packer.open(sys.argv[2], "wb", **options)
 shutil.copystat(*sys.argv[1:])  # tells the year of its lines
 """
 PACKED = {"gz": 250 * MB, "zst": 250 * MB, "xz": 50 * MB, "bz2": 50 * MB}
-NO_SLOWER, FASTER = "1.1", "0.7"  # goals, as ratios to the earlier commit
+NO_SLOWER = "1.1"  # the goal, as a ratio to the earlier commit
 ALARMS = (1, 2)  # exit statuses of `--format nagios` that are no failure
 WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--timezone", "UTC")
 
 
-class Cost(NamedTuple):
-    """What a command took."""
-
-    wall: float
-    processor: float
-    megabytes: float  # of its largest process
-
-
-def cost_of(command, root):
-    """Return what a command takes in a checkout; None if it fails, as an earlier commit may."""
-    began = time.perf_counter()
-    options = {"cwd": root, "env": environment() | {"PYTHONPATH": str(root)}, "stdin": subprocess.DEVNULL}
-    with tempfile.TemporaryFile() as output:  # grep ends at its first hit when its output is /dev/null
-        running = subprocess.Popen([*map(str, command)], stdout=output, stderr=output, **options)
-        _, status, used = os.wait4(running.pid, 0)
-        running.returncode = os.waitstatus_to_exitcode(status)
-        has_failed = running.returncode and not ("nagios" in command and running.returncode in ALARMS)
-        if has_failed and root == ROOT:
-            output.seek(0)
-            sys.exit(f"{' '.join(map(str, command))}\n{output.read().decode(errors='replace')}")
-    cost = Cost(time.perf_counter() - began, used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / MB)
-    return None if has_failed else cost
+def has_succeeded(command: Command, cost: Cost) -> bool:
+    """Return whether a command succeeded.  An earlier commit may lack an option, but a failure here ends the run."""
+    if not cost.status or ("nagios" in command.arguments and cost.status in ALARMS):
+        return True
+    message = f"Failed in {command.folder}: {' '.join(map(str, command.arguments))}\n{cost.last_output}"
+    if command.folder == ROOT:
+        sys.exit(message)
+    print(message, file=sys.stderr)
+    return False
 
 
 def warm_cache(command):
@@ -90,8 +81,9 @@ def python(*arguments):
 class Table:
     """The checkouts and the inputs; prints each row once it is measured."""
 
-    def __init__(self, folder, commits, *, inputs, scale, seconds):
+    def __init__(self, folder, commits, *, inputs, scale=1, seconds=inf):
         self.folder, self.inputs, self.scale, self.seconds = folder, inputs, scale, seconds
+        self.output = folder / "report"
         self.roots = {HERE: ROOT} | {name: self._checkout(name, number) for number, name in enumerate(commits)}
 
     def _checkout(self, commit, number):
@@ -140,41 +132,53 @@ class Table:
 
     def report(self, *arguments, without=()):
         """Return the command for a whole report, as if the packages `without` were not installed."""
-        options = ("--quiet", "--force", "--output", self.folder / "report")
+        options = ("--quiet", "--force", "--output", self.output)
         return [sys.executable, "-c", PROGRAM.format(without), "analyze", *options, *arguments]
 
     def shown(self, *arguments):
         """Return the command for a report in the terminal."""
         return [sys.executable, "-c", PROGRAM.format(()), "show", *arguments]
 
-    def beside_reports(self, costs, name):
-        """Return the cost of the other command `name` as that of this checkout, beside the reports of the earlier commits."""
-        return {HERE: costs[name]} | {commit: costs[commit] for commit in self.roots if commit in costs.keys() - {HERE}}
-
-    def of_checkouts(self, costs):
-        """Return the costs without those of other commands."""
-        return {name: cost for name, cost in costs.items() if name in self.roots}
-
-    def measure(self, command, rounds, others=None, *, only_here=False):
-        """Return the median costs of a command in each checkout, and of `others` in this one."""
+    def measure(
+        self,
+        command: Sequence[object],
+        rounds: int,
+        others: Mapping[str, Sequence[object]] | None = None,
+        *,
+        only_here: bool = False,
+        clock: bool = False,
+    ) -> dict[str, list[Cost]]:
+        """Return each round's cost of a command in each checkout, and of `others` in this one."""
         runs = {name: (command, root) for name, root in self.roots.items() if name == HERE or not only_here}
         runs |= {name: (other, ROOT) for name, other in (others or {}).items()}
-        costs = {name: [] for name in runs}
+        costs: dict[str, list[Cost]] = {name: [] for name in runs}
         deadline = time.monotonic() + self.seconds
-        for _ in range(rounds if self.scale >= 1 else 1):
-            for name, (arguments, root) in runs.items():
-                shutil.rmtree(self.folder / "report", ignore_errors=True)
-                warm_cache(arguments)
-                costs[name].append(cost_of(arguments, root))
+        for _ in range(rounds):
+            with tempfile.TemporaryDirectory(dir=self.folder) as outputs:
+                commands = [self._prepare(*runs[name], Path(outputs, str(number))) for number, name in enumerate(costs)]
+                expected_s = [earlier[-1].seconds for earlier in costs.values() if earlier]
+                measured = list(map(by_clock, commands)) if clock else taking_turns(commands, expected_s)
+            costs = {
+                name: [*costs[name], cost]
+                for name, ran, cost in zip(costs, commands, measured, strict=True)
+                if has_succeeded(ran, cost)
+            }
             if time.monotonic() > deadline:
                 break
-        return {name: Cost(*map(median, zip(*found, strict=True))) for name, found in costs.items() if all(found)}
+        return costs
 
-    def row(self, work, wanted, costs, field="wall"):
-        """Print the cost in this checkout, and its ratios to the others."""
-        figures = {name: getattr(cost, field) for name, cost in costs.items()}
-        own = figures.pop(HERE)
-        ratios = {name: f"{own / figure:.2f}" for name, figure in figures.items()}
+    def _prepare(self, arguments: Sequence[object], root: Path, output: Path) -> Command:
+        """Return a command for a checkout, with its inputs cached and an output folder of its own."""
+        warm_cache(arguments)
+        own_arguments = [output if argument == self.output else argument for argument in arguments]
+        return Command(own_arguments, root, environment() | {"PYTHONPATH": str(root)})
+
+    def row(self, work: str, wanted: str, costs: Mapping[str, Sequence[Cost]], field: str = "seconds") -> None:
+        """Print the median cost in this checkout, and the medians of its ratios to the others within a round."""
+        figures = {name: [getattr(cost, field) for cost in rounds] for name, rounds in costs.items()}
+        here = figures.pop(HERE)
+        own = median(here)
+        ratios = {name: f"{median(map(truediv, here, other)):.2f}" for name, other in figures.items()}
         of_commits = [ratios.pop(name, "") for name in self.roots if name != HERE]
         others = ", ".join(f"{ratio} × {name}" for name, ratio in ratios.items())
         print_row(work, f"{own:.0f} MB" if field == "megabytes" else f"{own:.1f} s", *of_commits, others, wanted)
@@ -185,33 +189,44 @@ def print_row(*cells):
     print(f"| {' | '.join(cells)} |", flush=True)
 
 
-def syslog(table):
-    """A machine's log with few lines of the cluster, and ripgrep's count of the same anchors."""
-    path, anchors, others = table.log("syslog", GB), table.folder / "anchors", {}
+def syslog(table: Table) -> None:
+    """A machine's log with few lines of the cluster."""
+    table.row(f"{table.named(GB)} of syslog", NO_SLOWER, table.measure(table.report(table.log("syslog", GB)), 3))
+
+
+def parallel(table: Table) -> None:
+    """Syslog on all cores: plain, beside one process and ripgrep's count of the same anchors; and compressed."""
+    path, anchors = table.log("syslog", GB), table.folder / "anchors"
+    others = {"`-j1`": table.report("--jobs=1", path)}
     if shutil.which("rg"):
         anchors.write_bytes(python("-c", ANCHORS))
         others["`rg -c`"] = ["rg", "--count", "--fixed-strings", "--file", anchors, path]
     else:
         print("ripgrep is not installed, so nothing is compared with it.", file=sys.stderr)
-    costs = table.measure(table.report(path), 3, others)
-    table.row(f"{table.named(GB)} of syslog", f"{NO_SLOWER}; 0.7 × `rg -c`", costs)
+    costs = table.measure(table.report(path), 3, others, clock=True)
+    table.row(f"{table.named(GB)} of syslog, by the clock", f"{NO_SLOWER}; 0.7 × `rg -c`", costs)
+    for ending in ("xz", "bz2"):
+        costs = table.measure(table.report(table.packed(ending)), 3, clock=True)
+        table.row(f"{table.named(PACKED[ending])} of syslog as `.{ending}`, by the clock", NO_SLOWER, costs)
 
 
-def small(table):
+def small(table: Table) -> None:
     """The sample incident."""
-    others = {f"`show {options}`": table.shown(*options.split(), DEMO) for options in ("--brief", "--format nagios")}
-    costs = table.measure(table.report(DEMO), 5, others)
-    table.row("a small bundle, processor time", NO_SLOWER, table.of_checkouts(costs), "processor")
-    for name in others:
-        table.row(f"the same, {name} against `analyze`", "0.6", table.beside_reports(costs, name), "processor")
+    table.row("a small bundle", NO_SLOWER, table.measure(table.report(DEMO), 5))
+    table.row("the same, `show`", NO_SLOWER, table.measure(table.shown(DEMO), 5))
 
 
-def dense(table):
+def short_outputs(table: Table) -> None:
+    """The sample incident, as a ticket or a monitoring system gets it."""
+    for options in ("--brief", "--format nagios"):
+        table.row(f"a small bundle, `show {options}`", NO_SLOWER, table.measure(table.shown(*options.split(), DEMO), 5))
+
+
+def dense(table: Table) -> None:
     """Pacemaker's own log, of which 8 % are events."""
     path = table.log("detail", 250 * MB)
-    costs = table.measure(table.report(path), 3, {"show": table.shown(path)})
-    table.row(f"{table.named(250 * MB)} of dense `pacemaker.log`", FASTER, table.of_checkouts(costs))
-    table.row("the same, `show` against `analyze`", "0.5", table.beside_reports(costs, "show"))
+    table.row(f"{table.named(250 * MB)} of dense `pacemaker.log`", NO_SLOWER, table.measure(table.report(path), 3))
+    table.row("the same, `show`", NO_SLOWER, table.measure(table.shown(path), 3))
 
 
 def debug(table):
@@ -221,18 +236,24 @@ def debug(table):
     table.row("the same, peak memory", "250 MB", costs, "megabytes")
 
 
-def growth(table):
-    """Ten times as much of one thing."""
-    for kind, most, words, wanted in (
-        ("failures", 10_000, "failures of one resource", FASTER),
-        ("incidents", 3000, "incidents", NO_SLOWER),
-        ("inputs", 4000, "inputs of the scheduler", NO_SLOWER),
-        ("nodes", 32, "nodes", NO_SLOWER),
-    ):
-        many = max(table.scaled(most), 10)
-        few = {f"{many // 10:,}": table.report(table.bundle(kind, many // 10))}
-        costs = table.measure(table.report(table.bundle(kind, many)), 3, few)
-        table.row(f"{many:,} {words}", f"{wanted}; 11 × a tenth", costs)
+def failures(table: Table) -> None:
+    """Many failures, of one resource and in separate incidents."""
+    beside_a_tenth(table, "failures", 10_000, "failures of one resource")
+    beside_a_tenth(table, "incidents", 3000, "incidents")
+
+
+def growth(table: Table) -> None:
+    """Many inputs of the scheduler, and many nodes."""
+    beside_a_tenth(table, "inputs", 4000, "inputs of the scheduler")
+    beside_a_tenth(table, "nodes", 32, "nodes")
+
+
+def beside_a_tenth(table: Table, kind: str, number: int, words: str) -> None:
+    """Print the row for a bundle of growing.py, compared with one a tenth of its size."""
+    many = max(table.scaled(number), 10)
+    few = {f"{many // 10:,}": table.report(table.bundle(kind, many // 10))}
+    costs = table.measure(table.report(table.bundle(kind, many)), 3, few)
+    table.row(f"{many:,} {words}", f"{NO_SLOWER}; 11 × a tenth", costs)
 
 
 def machine_logs(table):
@@ -285,8 +306,10 @@ def lines(table):
         others["lnav"] = ["env", f"HOME={table.folder}", "TZ=UTC", "lnav", "-n", *minutes, path]
     else:
         print("lnav is not installed, so nothing is compared with it.", file=sys.stderr)
-    costs = table.measure([sys.executable, "-c", PROGRAM.format(()), "lines", path, *WINDOW], 3, others, only_here=True)
-    table.row(f"`lines` for ten minutes of {table.named(GB)}", "1.0 × `show`", costs)
+    costs = table.measure(
+        [sys.executable, "-c", PROGRAM.format(()), "lines", path, *WINDOW], 3, others, only_here=True, clock=True
+    )
+    table.row(f"`lines` for ten minutes of {table.named(GB)}, by the clock", "1.0 × `show`", costs)
     table.row("the same, peak memory", "150 MB", costs, "megabytes")
 
 
@@ -311,7 +334,7 @@ def packages(table):
     """What each package of the extra `fast` saves."""
 
     def redact(path, without=()):
-        return [sys.executable, "-c", PROGRAM.format(without), "redact", path, table.folder / "report"]
+        return [sys.executable, "-c", PROGRAM.format(without), "redact", path, table.output]
 
     for package, work, command, path in (
         ("hyperscan", "syslog", table.report, table.log("syslog", GB)),
@@ -322,10 +345,27 @@ def packages(table):
         ("ahocorasick_rs", "`redact` of a debug log", redact, table.bundle("debug", table.scaled(100 * MB))),
     ):
         without = {f"without {package}": command(path, without=(package,))}
-        table.row(work, "0.9 at most", table.measure(command(path), 3, without, only_here=True))
+        table.row(
+            f"{work}, by the clock", "0.9 at most", table.measure(command(path), 3, without, only_here=True, clock=True)
+        )
 
 
-USUAL = (syslog, small, dense, debug, growth, machine_logs, month, hana, sosreport, window, compressed, plain, lines)
+QUICK = (small, syslog, dense, failures)
+USUAL = (
+    *QUICK,
+    short_outputs,
+    debug,
+    growth,
+    machine_logs,
+    month,
+    hana,
+    sosreport,
+    window,
+    compressed,
+    plain,
+    parallel,
+    lines,
+)
 PARTS = {part.__name__: part for part in (*USUAL, packages)}
 
 
@@ -336,9 +376,12 @@ def main():
     parser.add_argument(
         "--only", type=lambda text: text.split(","), default=[part.__name__ for part in USUAL], help=", ".join(PARTS)
     )
-    parser.add_argument("--scale", type=float, default=1, help="of the inputs; below 1 there is one round")
+    parser.add_argument("--scale", type=float, default=1, help="of the inputs")
     parser.add_argument("--inputs", type=Path, help="a folder that keeps the generated inputs for later runs")
     parser.add_argument("--seconds", type=float, default=inf, help="after which a row starts no further round")
+    parser.add_argument("--quick", action="store_true", help="the main rows, with a tenth of the input")
+    if parser.parse_args().quick:
+        parser.set_defaults(only=[part.__name__ for part in QUICK], scale=0.1, seconds=15)
     given = parser.parse_args()
     if unknown := set(given.only) - set(PARTS):
         parser.error(f"no such part: {', '.join(sorted(unknown))}")
@@ -348,7 +391,9 @@ def main():
         table = Table(Path(folder), given.commits, inputs=inputs, scale=given.scale, seconds=given.seconds)
         python("-m", "compileall", "-q", *PACKAGES)
         table.measure(table.report(DEMO), 1)  # compiles the templates
-        print(f"Python {platform.python_version()}, {os.cpu_count()} cores.\n")
+        print(
+            f"Python {platform.python_version()}, {os.cpu_count()} cores; processor time on one core, unless noted.\n"
+        )
         heads = ("work", HERE, *(f"× {commit}" for commit in given.commits), "compared with", "goal")
         print_row(*heads)
         print(f"|{'---|' * len(heads)}")

@@ -53,7 +53,7 @@ def main():
         "| input | ready | report | × native on one core, without `fast` | × native with `fast` |\n|---|---|---|---|---|"
     )
     with tempfile.TemporaryDirectory() as folder:
-        table = Table(Path(folder), commits=[], scale=1)
+        table = Table(Path(folder), commits=[], inputs=Path(folder))
         for name, source in inputs(table):
             plain, fast = table.report("--jobs=1", source, without=FAST), table.report(source)
             rounds = [
