@@ -20,19 +20,26 @@ unexport PYTHONDONTWRITEBYTECODE
 # Keep --jobs from reaching the builds that tests run.
 unexport MAKEFLAGS MFLAGS
 
+# The parts of the test suite; see docs/development.md.
+CI_PARTS := quick long cases cluster browser
+RELEASE_PARTS := sweeps installers
+PARTS = $(if $(COMPLETE),$(CI_PARTS),quick)
+
 # Cluster tests mostly wait, so they get two processes in addition to one per core.
-PROCESSES = $(if $(COMPLETE),$(shell expr $$(nproc) + 2),auto)
+PROCESSES = $(if $(filter cluster,$(PARTS)),$(shell expr $$(nproc) + 2),auto)
 
 .DEFAULT_GOAL := help
-.PHONY: help venv demo test pytest mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages truth accuracy bench locked lock audit clean \
+.PHONY: help venv demo test pytest release-check mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages truth accuracy bench locked lock audit clean \
         dist portable web wheelhouse pyz deb rpm
 
 help:
 	@echo 'Getting started:'
 	@echo '  make demo              write a report on a sample incident to ha-report-demo/'
 	@echo '  make test              run the linters and the quick tests'
-	@echo '  make test COMPLETE=1   run the full suite as CI does, including cluster and browser tests'
+	@echo '  make test COMPLETE=1   run what CI runs: $(CI_PARTS)'
+	@echo '  make test PARTS=...    run some of these parts, or of: $(RELEASE_PARTS)'
 	@echo '  make test ARGS=...     pass options to pytest, such as ARGS="-k archive"'
+	@echo '  make release-check     name any missing programs, then run all parts'
 	@echo 'Environment:'
 	@echo '  make venv              create .venv with the development tools; PYTHON=python3.10 selects a version'
 	@echo '  make locked            create .venv from the pinned, hash-checked requirements-dev.txt'
@@ -41,7 +48,7 @@ help:
 	@echo '  make system-packages   install the Debian packages for the full suite (needs root)'
 	@echo '  make clean             remove .venv, caches and build output'
 	@echo 'Code and generated files:'
-	@echo '  make lint              run ruff and mypy'
+	@echo '  make lint              run ruff, mypy and import-linter'
 	@echo '  make lint-scripts      run ESLint (needs npm)'
 	@echo '  make format            format the Python code'
 	@echo '  make knowledge         rebuild the index of the knowledge base'
@@ -89,15 +96,20 @@ demo: $(PROGRAM)
 ifeq ($(MAKECMDGOALS),test)
 MAKEFLAGS += --jobs=3
 endif
-test: lint $(if $(COMPLETE),lint-scripts) pytest
+test: $(if $(filter quick,$(PARTS)),lint $(if $(COMPLETE),lint-scripts)) pytest
 
 pytest: $(TOOLS)
 	$(BIN)/python -m pytest --numprocesses $(PROCESSES) --dist loadgroup --no-loadscope-reorder \
-	    $(if $(COMPLETE),--complete,--quick) $(ARGS)
+	    $(addprefix --part=,$(PARTS)) $(if $(COMPLETE),--complete --durations=40) $(ARGS)
+
+release-check: $(TOOLS)
+	@$(BIN)/python -m tests.support.prerequisites
+	$(MAKE) test COMPLETE=1 PARTS="$(CI_PARTS) $(RELEASE_PARTS)" PYTHON=$(PYTHON)
 
 lint: $(TOOLS)
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
+	$(BIN)/lint-imports
 	$(BIN)/mypy
 
 $(ESLINT)/.installed: $(wildcard tools/eslint/*) $(EMPTY)

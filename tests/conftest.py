@@ -19,7 +19,7 @@ from ha_report.__main__ import GC_THRESHOLD
 from tests.support.paths import ROOT, SHARED, programs_missing
 
 pytest_plugins = [
-    "tests.plugins.quick",
+    "tests.plugins.parts",
     "tests.plugins.reading",
     "tests.plugins.scheduling",
     "tests.plugins.suites",

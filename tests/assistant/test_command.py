@@ -20,6 +20,8 @@ from ha_report.commands.mcp import PACKAGES
 from tests.assistant.client import PROGRAM, served
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 NIC = Path(demo.__file__).with_name("nic")
 CERTIFICATE = "-----BEGIN CERTIFICATE-----\nd3d3\nLmFj\nbWUu\n-----END CERTIFICATE-----\n"
 

@@ -14,6 +14,8 @@ from ha_report.commands.main import main
 from tests.audit.clusters import APP, audited, ban, bundle, cib, device, running, service
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 DEMO = ROOT / "ha_report/demo/nic"
 SCHEMA = json.loads((ROOT / "docs/audit.schema.json").read_text())
 BANNED = cib(constraints=ban("node02", name="cli-ban-app-on-node02"))

@@ -19,6 +19,8 @@ from collectors.fence_parameters import HARMLESS_AGENTS, is_left_out, runs_a_pro
 from collectors.node.ssh import Access
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 DUMMY = Path("/usr/sbin/fence_dummy")
 FENCER = Path("/usr/lib/pacemaker/pacemaker-fenced")
 ASK = """

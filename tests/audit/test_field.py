@@ -1,8 +1,12 @@
 """Healthy clusters of the field get no alarm, unless a spare node is really missing."""
 
+import pytest
+
 from ha_report.audit.audit import audit_of
 from ha_report.results.check_result import CheckLevel
 from tests.support.all_cases import each_case
+
+pytestmark = pytest.mark.bulk
 
 CONTROLS = {
     "field/services/control-maintenance": [],

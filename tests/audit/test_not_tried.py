@@ -14,6 +14,8 @@ from ha_report.results.audit import FenceTrial, FenceTrialResult, PreconditionSt
 from reports.audit import page, sentences
 from tests.audit.clusters import ban, bundle, cib, corosync_conf, device, rehearsed, told
 
+pytestmark = pytest.mark.bulk
+
 LISTED = cib(devices=device(pcmk_host_map="node01:1;node02:2", pcmk_delay_max="5"))
 RESULT = (
     "2026-03-0{}T10:00:00+00:00 {node} pacemaker-controld[7]: notice: Result of {} operation for app on {node}: ok\n"

@@ -23,6 +23,8 @@ from tests.audit.clusters import (
 from tests.placement.cibs import OFFLINE, ONLINE, settings, started, state
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 BENCHMARKS = ROOT / "benchmarks"
 WITH_APP = '<rsc_colocation id="with" rsc="web" with-rsc="app" score="INFINITY"/>'
 WEB_AND_APP = {"resources": APP + service("web"), "states": [running("app", "web")]}

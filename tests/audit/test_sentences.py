@@ -10,6 +10,8 @@ from tests.audit.clusters import APP, ban, bundle, cib, corosync_conf, device, p
 from tests.placement.cibs import settings
 from tests.placement.elements import colocate, element, group, later
 
+pytestmark = pytest.mark.bulk
+
 SCORE = {"master-app": "5"}
 PROMOTABLE = element("clone", settings({"promotable": "true"}), APP, id="c")
 PROMOTABLE_DB = element("clone", settings({"promotable": "true"}), service("db"), id="d")

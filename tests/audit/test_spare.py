@@ -10,6 +10,8 @@ from ha_report.results.audit import StartPrediction
 from tests.audit.clusters import addresses, cib, rehearsed, running, service, told
 from tests.diagnosis.causes.two_nodes import mounts
 
+pytestmark = pytest.mark.bulk
+
 UNIT = service(agent="shop", server="ledger:5432").replace('class="ocf" provider="heartbeat"', 'class="systemd"')
 GROUP = f'<group id="g">{service("fs", "Filesystem", directory="/srv/data")}{service("ip", "IPaddr2", ip="192.0.2.50")}{UNIT}</group>'
 CIB = cib(GROUP, states=[running("fs", "ip", "app")])

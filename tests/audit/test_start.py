@@ -20,6 +20,8 @@ from ha_report.commands.main import main
 from ha_report.results.audit import StartPrediction
 from tests.audit.clusters import addresses, bundle, cib, fates, rehearsed, running, service, told
 
+pytestmark = pytest.mark.bulk
+
 LINE = Source("node01/cib.xml", 1)
 HOME = {"node01/ip_addr.txt": addresses(eth0="192.0.2.1/24", eth1="198.51.100.1/24")}
 WITHOUT, RENAMED = addresses(eth0="192.0.2.2/24"), addresses(eth0="192.0.2.2/24", eth2="198.51.100.2/24")

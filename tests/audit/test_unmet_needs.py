@@ -18,6 +18,8 @@ from tests.audit.clusters import told
 from tests.support.long_cases import first_is_quick
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 BUNDLES = ROOT / "tests/data/needs"
 HOME, SPARE = "node01/needs.txt", "node02/needs.txt"
 

@@ -9,6 +9,8 @@ import pytest
 
 from tests.collectors.collecting import manifest_of, nodes_of
 
+pytestmark = pytest.mark.bulk
+
 
 def test_bundle_report_and_archive_come_from_all_nodes(collect, log):
     done = collect("-n", "node01 node02", "-n", "node03", "-E", log, "incident")

@@ -7,6 +7,8 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture
 def run(tmp_path, monkeypatch):

@@ -9,6 +9,8 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 DEMO = ROOT / "ha_report/demo/nic"
 KEPT = ("corosync.conf", "corosync.log", "versions.txt", "date.txt", "crm_configure.txt")  # tell of no operation
 PARTS = ["Findings", "Failed operations", "Versions", "Configuration", "Cluster and nodes", "Resources", "Placement"]

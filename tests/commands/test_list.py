@@ -11,6 +11,8 @@ from ha_report import demo
 from ha_report.commands.main import main
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 MORNING = demo.path("morning")
 
 

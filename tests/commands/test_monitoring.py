@@ -14,6 +14,8 @@ from tests.audit.clusters import ban, bundle, cib
 from tests.reports.exports.schema import closed
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 SCHEMA = closed((ROOT / "docs/verdict.schema.json").read_text())
 STATUS = """Stack: corosync
 Current DC: red - partition with quorum

@@ -14,6 +14,8 @@ from ha_report import __version__, demo
 from ha_report.commands.main import COMMANDS, main
 from tests.support.long_cases import first_is_quick
 
+pytestmark = pytest.mark.bulk
+
 HEAVY = {"pandas", "numpy", "pyarrow", "duckdb", "dask", "distributed", "fsspec"}
 
 

@@ -10,6 +10,8 @@ from ha_report.diagnosis.engine import diagnosis_of
 from ha_report.diagnosis.findings import equal_failures
 from tests.support.cluster_data import data_of
 
+pytestmark = pytest.mark.bulk
+
 DAY = timedelta(days=1)
 COMPARED = " The first and the latest were investigated; the others have the same result and messages."
 KILLED = "Out of memory: Killed process 4711 (r_0) total-vm:912044kB, anon-rss:801220kB"

@@ -23,6 +23,8 @@ from ha_report.files.zstandard import zstd
 from parsers.recognise import HEAD_BYTES
 from parsers.text.file_head import read_beginning
 
+pytestmark = pytest.mark.bulk
+
 PACK = {
     "gzip": gzip.compress,
     "bzip2": partial(bz2.compress, compresslevel=1),

@@ -8,6 +8,8 @@ from ha_report.fleet.index import opened_for_writing
 from tests.fleet.indexing import files_of, index, sql
 from tests.fleet.small_bundles import result, small_bundle
 
+pytestmark = pytest.mark.bulk
+
 CRM_MON = """\
 Stack: corosync
 Current DC: web2 (version 1.1.18-2b07d5c5a9) - partition with quorum

@@ -7,6 +7,8 @@ from ha_report.errors import UserError
 from ha_report.fleet.bundle_sources import digest_of, find_bundles, local_copy, without_password
 from ha_report.fleet.remote_bundles import copy_bundle
 
+pytestmark = pytest.mark.bulk
+
 
 def log(path):
     path.parent.mkdir(parents=True, exist_ok=True)

@@ -1,4 +1,8 @@
+import pytest
+
 from ha_report.fleet.report_page import short_names
+
+pytestmark = pytest.mark.bulk
 
 
 def test_the_names_of_many_nodes_become_the_first_and_a_number():

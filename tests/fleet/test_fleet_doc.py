@@ -5,6 +5,8 @@ import pytest
 from ha_report.fleet.run_query import ready_queries
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 PAGE = (ROOT / "docs/fleet.md").read_text()
 
 

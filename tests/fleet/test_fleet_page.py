@@ -13,6 +13,8 @@ from ha_report.fleet.run_query import Filters, QueryResult, ready_queries
 from tests.fleet.indexing import index, sql
 from tests.fleet.small_bundles import result, small_bundle
 
+pytestmark = pytest.mark.bulk
+
 EMPTY = FleetPage({"clusters": 3}, [], [], [], [], [], [], [])
 
 

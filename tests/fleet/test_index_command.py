@@ -8,6 +8,8 @@ from ha_report.commands.main import main
 from ha_report.fleet.workers import analyse_all
 from tests.fleet.small_bundles import result, small_bundle
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture
 def dask(tmp_path):

@@ -16,6 +16,8 @@ from ha_report.fleet.optional_packages import (
 )
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 if sys.version_info >= (3, 11):
     import tomllib
 else:

@@ -13,7 +13,7 @@ from ha_report.history.periods import history_of
 from ha_report.history.statuses import shown_resources, status_observations, statuses
 from ha_report.times import SECOND
 from tests.history.bundles import CASES, OTHER_FOLDERS, built, readings_of
-from tests.support.all_cases import FOLDERS, each_case
+from tests.support.all_cases import FOLDERS, each_case, sampled_cases
 from tests.support.outputs_agree import disagreements, full_report
 
 IN_FLIGHT = 3 * SECOND  # a result takes a moment to reach the CIB, and a status has whole seconds
@@ -66,8 +66,7 @@ def turned_around(readings, whole, path):
                 yield f"without {path}, {question.__name__} of {name} is {question(rest, name)}"
 
 
-def contradictions(readings, whole, seed):
-    yield from against_checkpoints(readings, whole)
+def turned_by_removals(readings, whole, seed):
     telling = sorted({event.file for event in readings.events} | {status.file for status in readings.snapshots})
     for path in random.Random(seed).sample(telling, min(REMOVALS, len(telling))):  # noqa: S311 - no secret
         yield from turned_around(readings, whole, path)
@@ -76,9 +75,15 @@ def contradictions(readings, whole, seed):
 @pytest.mark.long
 @each_case(CASES)
 def test_logs_statuses_and_outputs_of_a_case_agree(case):
-    assert list(contradictions(case.readings, case.data, FOLDERS.get(case.name, Path(case.name)).name)) == []
+    assert list(against_checkpoints(case.readings, case.data)) == []
     if case.name.startswith("lab/captures-eras/"):  # the invariants compare the outputs of the others
         assert list(disagreements(case.data, case.report)) == []
+
+
+@pytest.mark.long
+@sampled_cases(CASES)
+def test_removing_a_file_reverses_no_state(case):
+    assert list(turned_by_removals(case.readings, case.data, FOLDERS.get(case.name, Path(case.name)).name)) == []
 
 
 @pytest.mark.long
@@ -86,5 +91,6 @@ def test_logs_statuses_and_outputs_of_a_case_agree(case):
 def test_logs_statuses_and_outputs_of_another_bundle_agree(folder):
     with readings_of(folder) as readings:
         whole = built(readings)
-        assert list(contradictions(readings, whole, folder.name)) == []
+        assert list(against_checkpoints(readings, whole)) == []
+        assert list(turned_by_removals(readings, whole, folder.name)) == []
         assert list(disagreements(whole, full_report(whole, findings_of(whole)))) == []

@@ -10,7 +10,7 @@ import pytest
 
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.installers, pytest.mark.long]
 
 PYTHON = Path(sys.base_exec_prefix, "bin")  # without the packages of this environment
 # Registries and certificates that the user has set count in a clean environment, too.

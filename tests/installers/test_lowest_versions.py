@@ -12,7 +12,7 @@ import pytest
 from ha_report.fleet.run_query import ready_queries
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.installers, pytest.mark.long]
 OLDEST = re.search(r'requires-python = ">=([\d.]+)"', (ROOT / "pyproject.toml").read_text())[1]
 UV = [sys.executable, "-m", "uv", "--quiet"]
 ASK_EACH = """

@@ -16,6 +16,8 @@ from parsers.logs.decompression import blocks_ahead
 from parsers.logs.window import count_lines_before
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 WITHOUT_POSIX = """
 import json, os, shutil, signal, sys
 import numpy  # it calls os.uname, but only on Linux

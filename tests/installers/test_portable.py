@@ -11,7 +11,7 @@ import pytest
 
 from installers.portable.tarball import build_tarball
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.installers, pytest.mark.long]
 
 FOLDER = "/any folder/ha-report"
 SAMPLE = f"{FOLDER}/lib/ha-report/ha_report/demo/nic"

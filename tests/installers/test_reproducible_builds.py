@@ -10,6 +10,8 @@ import pytest
 from tests.installers.distributions import KINDS, built
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 if sys.version_info >= (3, 11):
     import tomllib
 else:
@@ -23,11 +25,13 @@ def digest(path):
 
 
 @pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.installers
 @pytest.mark.long
 def test_two_builds_give_the_same_bytes(sources, first_builds, tmp_path, kind):
     assert digest(first_builds[kind]) == digest(built(sources, tmp_path, kind, 0o077))
 
 
+@pytest.mark.installers
 @pytest.mark.long
 def test_whoever_has_the_source_alone_has_what_tells_how_safe_it_is(first_builds):
     with tarfile.open(first_builds["sdist"]) as tar:

@@ -10,6 +10,8 @@ import pytest
 
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 if sys.version_info >= (3, 11):
     import tomllib
 else:

@@ -14,7 +14,7 @@ from tests.browser import axe, driver
 from tests.browser.pages import found, media, resized, screen
 from tests.installers.drop_page import DropPage
 
-pytestmark = [pytest.mark.long, pytest.mark.browser]
+pytestmark = [pytest.mark.installers, pytest.mark.long, pytest.mark.browser]
 
 FAILURE = "May  4 10:00:00 {} pacemaker-controld[950]:  notice: Result of start operation for proxy on {}: error\n"
 RED, BLUE = FAILURE.format("red", "red"), FAILURE.format("blue", "blue")

@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.installers, pytest.mark.long]
 
 PACKAGES = {"ha_report", "collectors", "parsers", "reports"}
 

@@ -12,6 +12,8 @@ from ha_report.knowledge.toml_files import DATA, parse_toml
 from ha_report.validate_symptom_file import check
 from tests.knowledge.manual import AGENT, DAEMON, ran, written
 
+pytestmark = pytest.mark.bulk
+
 BOTH = f"{AGENT}\n{DAEMON}"
 REGEX = r"'licence (?P<file>\S+) expired on (?P<day>[\d-]+)'"
 COMMAND = '{ command = "install -m 600 new.key {file}", effect = "changes" }'

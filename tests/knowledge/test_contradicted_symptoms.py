@@ -11,6 +11,8 @@ from parsers.logs.line_headers import LineReader
 from tests.support.cluster_data import diagnosed, set_date
 from tests.support.each_row import by_id, for_each
 
+pytestmark = pytest.mark.bulk
+
 FAILED_S = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=timezone.utc).timestamp())
 # The examples of these rows name no port, so no fact could contradict them.
 WITH_PORT = {

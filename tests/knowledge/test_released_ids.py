@@ -1,10 +1,13 @@
 """Scripts and tickets name rules and symptoms, and a site's files name much more, so a released name stays."""
 
+import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from tests.knowledge import site_names
 from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.bulk
 
 RELEASED = [line for line in (ROOT / "tests/data/released_ids.txt").read_text().splitlines() if line[0] != "#"]
 

@@ -14,6 +14,8 @@ from parsers.logs import parallel
 from tests.fleet.indexing import sql
 from tests.knowledge.manual import AGENT, DAEMON, LOG, PAGE, SESSION, ran, written
 
+pytestmark = pytest.mark.bulk
+
 EXPLAINED = "its licence expired on 2026-11-22"
 LOST = "Nov 23 02:01:35 node01 mirrord[412]: giving up on peer node02\n"
 # With these a text is no excerpt, whose lines are all read: only the scanner can find a line.

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.installers, pytest.mark.cluster]
 NODES = ("node01", "node02")
 FOLDER = "/opt/portable"
 PROGRAM = f"{FOLDER}/ha-report/ha-report"

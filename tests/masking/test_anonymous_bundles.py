@@ -16,7 +16,7 @@ from collectors.redaction.clean_bundle import RECORD
 from collectors.redaction.common_words import SYSTEM_USERS
 from collectors.redaction.settings.keywords import is_in_vocabulary
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES, redact_with_bait
-from tests.support.all_cases import each_case
+from tests.support.all_cases import sampled_cases
 from tests.support.cluster_data import diagnosed
 
 # The finding rests on two addresses that differ in one digit, which their pseudonyms do not.
@@ -86,7 +86,7 @@ def check_anonymised_copy(bundle, findings, scratch):
 
 
 @pytest.mark.long
-@each_case(LAB_BUNDLES)
+@sampled_cases(LAB_BUNDLES)
 def test_the_anonymised_copy_has_the_same_findings_and_none_of_the_names(case):
     bundles = LAB_BUNDLES[case.name]
     for bundle in bundles:

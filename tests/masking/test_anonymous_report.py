@@ -12,6 +12,8 @@ from ha_report.commands.main import main
 from tests.masking.outputs import files_in
 from tests.masking.secret_cib import CIB, HEAD
 
+pytestmark = pytest.mark.bulk
+
 REAL = re.compile(r"(?i)kyoto|osaka|acme|tanaka|172\.20\.7\.9|Qv7")
 
 

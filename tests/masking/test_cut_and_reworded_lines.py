@@ -9,6 +9,8 @@ from ha_report.masking.mask import Mask
 from tests.masking.failed_unit import CIB, bundle, outputs
 from tests.masking.outputs import run
 
+pytestmark = pytest.mark.bulk
+
 FILLER = "10.0.0.1 " * 20
 CRON = "CRON[5]: (root) CMD (/opt/shop/sync {})"
 FAILED_TOO_OFTEN = CIB.replace("<cib ", '<cib have-quorum="1" dc-uuid="1" ').replace(

@@ -7,6 +7,8 @@ import pytest
 from tests.masking.failed_unit import bundle, outputs
 from tests.masking.outputs import run
 
+pytestmark = pytest.mark.bulk
+
 REJECTS = "shop[900]: error: /etc/shop/shop.conf:2: unknown option"
 
 

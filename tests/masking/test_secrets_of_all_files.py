@@ -17,6 +17,8 @@ from parsers.logs import anchor_search, parallel, window
 from tests.masking.outputs import files_in, run
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 PLANTED = "Zqmadeup81x"
 HEAD = "2026-11-23T01:00:00+00:00 node01 shop[7]: "
 LABEL = f"{HEAD}connecting with password={PLANTED}\n"

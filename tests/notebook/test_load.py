@@ -11,6 +11,8 @@ from ha_report.errors import UserError
 from tests.support.all_cases import FIELD
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 DEMO = ROOT / "ha_report/demo/nic"
 
 

@@ -13,6 +13,8 @@ from ha_report.incident.results import finding
 from tests.support.known_failures import listed_in
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 MODULES = (notebook, incident, core, configuration, node_system, finding, model)
 CIB = """<cib><configuration>
 <crm_config><cluster_property_set id="o"><nvpair id="s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>

@@ -8,6 +8,8 @@ from parsers import documents
 from parsers.documents import MAX_STATUS_LINE, read_document
 from tests.support.growth import grows_evenly
 
+pytestmark = pytest.mark.bulk
+
 SNAPSHOT = """\
 Stack: corosync
 Current DC: node01 (version 2.1.5-a3f44794f94) - partition with quorum

@@ -3,7 +3,11 @@
 import subprocess
 import sys
 
+import pytest
+
 from tests.project.product_modules import SOURCES, module_of
+
+pytestmark = pytest.mark.bulk
 
 COMPILE_ALL = """
 import gc, importlib, sys

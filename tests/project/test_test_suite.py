@@ -4,7 +4,6 @@ import re
 
 import pytest
 
-from tests.plugins.quick import NOT_QUICK
 from tests.support.each_row import for_each
 from tests.support.paths import ROOT
 
@@ -33,10 +32,6 @@ def test_each_form_of_an_import_is_noticed(source):
 
 def test_each_test_file_is_in_a_folder():
     assert [path.name for path in (ROOT / "tests").glob("*.py")] == ["conftest.py"]
-
-
-def test_all_that_a_quick_run_leaves_out_exists():
-    assert [path for path in NOT_QUICK if not path.exists()] == []
 
 
 def test_a_check_of_all_rows_names_each_row_that_fails_or_raises(tmp_path):

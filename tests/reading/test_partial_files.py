@@ -13,6 +13,8 @@ from ha_report.knowledge.toml_files import parse_toml
 from tests.reading.sources import manifest, shown, write
 from tests.support.cluster_data import data_of
 
+pytestmark = pytest.mark.bulk
+
 STATUS = """\
 Cluster name: demo
 Cluster Summary:

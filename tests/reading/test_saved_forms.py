@@ -13,6 +13,8 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.reading import read_cluster_data
 from tests.reading.saved_forms import LOG, OF_BOTH, STATUS
 
+pytestmark = pytest.mark.bulk
+
 ENTRIES = [re.fullmatch(r"\w+ \d+ (\S+) (\S+) ([^\s\[]+)\[(\d+)\]:\s*(.*)", line).groups() for line in LOG.splitlines()]
 
 

@@ -11,6 +11,8 @@ import pytest
 from ha_report import demo
 from tests.reading.sources import AGENT, RESULT, inputs, read
 
+pytestmark = pytest.mark.bulk
+
 
 def pack(folder, archive):
     with tarfile.open(archive, "w:bz2") as tar:

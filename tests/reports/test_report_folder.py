@@ -14,6 +14,8 @@ from reports.html import page
 from reports.report_folder import REPORT_FILES
 from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, quiet
 
+pytestmark = pytest.mark.bulk
+
 
 def written(dest, data=None, *, force=False):
     data = data or nic_none()

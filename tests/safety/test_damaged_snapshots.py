@@ -10,6 +10,8 @@ from ha_report.commands.main import main
 from ha_report.reading import read_cluster_data
 from ha_report.wording.phrases import MAX_LISTED_NAMES, listed
 
+pytestmark = pytest.mark.bulk
+
 CHANCE = random.Random(8)  # noqa: S311 - the same in every run
 NODES = [f"node{CHANCE.random()}" for _ in range(3000)]
 CIB = "<cib epoch='1'><configuration><nodes>" + "".join(f"<node id='{n}' uname='{n}'/>\n" for n in NODES)

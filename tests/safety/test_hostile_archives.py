@@ -18,6 +18,8 @@ from ha_report.files.zstandard import zstd
 from tests.support.archives import link, member
 from tests.support.archives import tar_of as gnu_tar_of
 
+pytestmark = pytest.mark.bulk
+
 GOOD = member("node02/ha-log", b"good\n")
 
 

@@ -20,6 +20,8 @@ from ha_report.commands.main import main
 from tests.support.archives import link, member
 from tests.support.archives import tar_of as gnu_tar_of
 
+pytestmark = pytest.mark.bulk
+
 EVIL = ("/var/tmp/ha-report-evil", "/tmp/ha-report-evil")  # noqa: S108 - what must not be there
 LOG = (
     b"Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on"

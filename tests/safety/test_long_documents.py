@@ -15,6 +15,8 @@ from parsers.recognise import text_format
 from parsers.status import text as crm_mon_text
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 DATA = ROOT / "tests/data"
 DEMO = ROOT / "ha_report/demo"
 FILLERS = ["a", "a ", " ", "1", "=", "a=", "a:", "(", "[a", "- ", "a,", "\t", "'", '"a', "::", "0.", "a-", "a@", "<", "{", "\\"]  # fmt: skip

@@ -12,6 +12,8 @@ from parsers.logs.message_matching import MAX_MESSAGE_LENGTH
 from tests.support.cluster_data import diagnosed
 from tests.support.growth import grows_evenly, holds_up
 
+pytestmark = pytest.mark.bulk
+
 PATTERNS = patterns()
 FILLERS = ["a", "a_", "_", "1", "a ", "a,", "a/", "[", "'a", "(a", "a:", "a-", "=a;"]
 SIZE = 20_000

@@ -9,6 +9,8 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.reading import read_cluster_data
 from reports.html import page as html
 
+pytestmark = pytest.mark.bulk
+
 RESULT = (
     "Nov 23 02:01:35 node01 crmd[94]: notice: process_lrm_event: Operation r_ip_start_0: unknown error (node=node01, call={call}, "
     "rc={rc}, cib-update=13, confirmed=true)"

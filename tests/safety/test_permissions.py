@@ -18,6 +18,8 @@ from tests.support.archives import member, tar_of
 from tests.support.long_cases import first_is_quick
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 LOG = "Nov 23 02:01:35 node01 fence[1]: password=Kx7.pQ2z\n" * 3 + (
     "Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on"
     " node02: error ([findif] failed) | CIB update 15, graph action confirmed; call=6 key=r_ip_start_0 rc=1\n"

@@ -21,6 +21,8 @@ import strangers
 from ha_report.commands.main import main
 from ha_report.files.compression import open_decompressed
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture(scope="module")
 def bundle(tmp_path_factory):

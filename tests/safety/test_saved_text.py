@@ -16,6 +16,8 @@ sys.path.insert(0, str(Path(__file__).parent))
 import fuzz_targets
 import mangling
 
+pytestmark = pytest.mark.bulk
+
 FILES = mangling.seeds()
 READERS = (fuzz_targets.log, fuzz_targets.document, fuzz_targets.any_reader)
 

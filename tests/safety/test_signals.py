@@ -8,6 +8,8 @@ import time
 
 import pytest
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 def test_what_was_unpacked_goes_with_the_program(tmp_path, number):

@@ -19,6 +19,8 @@ from reports.text.language import ENGLISH
 from tests.parsers.logs.generated_logs import generator
 from tests.support.cluster_data import data_of
 
+pytestmark = pytest.mark.bulk
+
 PRIMITIVE = (
     '<primitive id="r{0}" class="ocf" provider="heartbeat" type="{1}"><instance_attributes id="r{0}-ia">'
     '<nvpair id="r{0}-ip" name="ip" value="10.0.1.{0}"/></instance_attributes></primitive>'

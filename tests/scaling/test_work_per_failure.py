@@ -14,6 +14,8 @@ from tests.cluster.operations.records import BASE, SYSLOG
 from tests.scaling.line_counts import faster_than_linear, lines_run, work_on
 from tests.support.cluster_data import data_of
 
+pytestmark = pytest.mark.bulk
+
 BAN_AND_SHUTDOWN = (
     "00:00+00:00 red pacemaker-controld[950]:  notice: Result of start operation for web on red: error",
     "00:01+00:00 red pacemaker-schedulerd[949]:  warning: Forcing web away from red after 1000000 failures (max=1000000)",

@@ -8,6 +8,8 @@ from ha_report.diagnosis.engine import findings_of
 from tests.scaling.line_counts import faster_than_linear, lines_run
 from tests.support.cluster_data import data_of
 
+pytestmark = pytest.mark.bulk
+
 HEAD = """Cluster Summary:
   * Current DC: red (version 2.1.5) - partition with quorum
   * Last updated: Mon Mar  3 12:00:00 2025

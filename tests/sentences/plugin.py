@@ -9,12 +9,15 @@ import pytest
 
 from ha_report.translation import Phrase
 from tests.sentences.recording.template_recorder import PACKAGES, VARIABLE, start_recording
+from tests.support.parts import PARTS
 
 RECORDING = Path(__file__).with_name("recording")
 # What these tests emit depends on timing, or on the examples that a version of Hypothesis draws.
 UNREPEATABLE = ("cluster", "hypothesis")
+# `.ci/run` leaves these out, and must reach the same verdict as `make release-check`.
+RELEASE_ONLY = ("sweeps", "installers")
+COUNTED_PARTS = set(PARTS).difference(RELEASE_ONLY)
 SELECTING_OPTIONS = (
-    "quick",
     "keyword",
     "markexpr",
     "deselect",
@@ -53,7 +56,8 @@ def unemitted(config):
 def is_whole_suite(config):
     has_paths = config.args_source is pytest.Config.ArgsSource.ARGS
     is_selection = has_paths or any(config.getoption(name, None) for name in SELECTING_OPTIONS)
-    return config.getoption("complete") and not is_selection
+    has_all_parts = COUNTED_PARTS.issubset(config.getoption("part") or PARTS)
+    return config.getoption("complete") and has_all_parts and not is_selection
 
 
 def pytest_addoption(parser):
@@ -82,7 +86,7 @@ def pytest_configure_node(node):
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item):
     """Record during a test and its fixtures, also in the processes that they start."""
-    if not item.config.stash[RECORD] or any(map(item.get_closest_marker, UNREPEATABLE)):
+    if not item.config.stash[RECORD] or any(map(item.get_closest_marker, UNREPEATABLE + RELEASE_ONLY)):
         return (yield)
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv(VARIABLE, item.config.stash[RECORD])

@@ -8,13 +8,14 @@ from pathlib import Path
 
 import pytest
 
+from tests.sentences.plugin import COUNTED_PARTS
 from tests.sentences.recording.template_recorder import VARIABLE
 
 pytestmark = pytest.mark.long
 
 ROOT = Path(__file__).resolve().parents[2]
 CONFTEST = """
-pytest_plugins = ["tests.sentences.plugin"]
+pytest_plugins = ["tests.plugins.parts", "tests.sentences.plugin"]
 def pytest_addoption(parser):
     parser.addoption("--complete", action="store_true")
 """
@@ -68,7 +69,7 @@ def run(tmp_path, monkeypatch):
     (tmp_path / "reports").mkdir()
     (tmp_path / "reports/__init__.py").write_text(PRODUCT)
     (tmp_path / "conftest.py").write_text(CONFTEST)
-    (tmp_path / "pytest.ini").write_text("[pytest]\nmarkers = cluster\n")
+    (tmp_path / "pytest.ini").write_text("[pytest]\nmarkers = cluster\n  sweeps\n  installers\n")
 
     def run(*options, tests=TESTS):
         (tmp_path / "test_it.py").write_text(tests)
@@ -91,11 +92,22 @@ def test_a_complete_run_fails_and_lists_what_no_repeatable_test_emits(run, worke
     assert (done.returncode, listed(done.stdout)) == (1, UNEMITTED)
 
 
+def test_a_run_of_the_parts_that_ci_takes_is_judged(run):
+    done = run("--complete", *(f"--part={part}" for part in COUNTED_PARTS))
+    assert (done.returncode, listed(done.stdout)) == (1, UNEMITTED)
+
+
+@pytest.mark.parametrize("marker", ["sweeps", "installers"])
+def test_a_test_that_ci_leaves_out_does_not_count(run, marker):
+    done = run("--complete", tests=f"{TESTS}@pytest.mark.{marker}{THE_REST}")
+    assert (done.returncode, listed(done.stdout)) == (1, UNEMITTED)
+
+
 def test_a_complete_run_passes_if_all_templates_are_emitted(run):
     assert run("--complete", tests=TESTS + THE_REST).returncode == 0
 
 
-@pytest.mark.parametrize("selection", ["-k=test", "test_it.py"])
+@pytest.mark.parametrize("selection", ["-k=test", "test_it.py", "--part=quick"])
 def test_a_selection_is_not_judged_but_can_write_the_list(run, tmp_path, selection):
     assert run("--complete", "--unemitted=list", selection).returncode == 0
     assert listed((tmp_path / "list").read_text()) == UNEMITTED

@@ -22,6 +22,7 @@ from tests.support import small_cases
 from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.outputs_agree import full_report
 from tests.support.outside import LISTED, outside_cases, outside_files
+from tests.support.parts import sample_of
 from tests.support.paths import SHARED
 
 FIELD = {f"field/{name}": case / "in" for name, case in cases_in(INCLUDED).items()}
@@ -32,19 +33,26 @@ OWN = [*small_cases.NAMES, HEALTHY]
 FOLDERS = FIELD | LAB | {HEALTHY: DATA / "quiet/healthy"}
 
 
-def case_parameter(name, *values):
+def case_parameter(name, *values, marks=()):
     """Return the name of a case as a test's parameter.  Only a complete run has the outside cases and the services."""
-    marks = []
+    marks = [pytest.mark.cases, *marks]
     if name in LISTED:
-        marks = [pytest.mark.long, getattr(pytest.mark, name.partition("/")[0])]
+        marks += [pytest.mark.long, getattr(pytest.mark, name.partition("/")[0])]
     elif name.startswith("field/services/"):
-        marks = [pytest.mark.long]
+        marks += [pytest.mark.long]
     return pytest.param(name, *values, id=name, marks=marks)
 
 
 def each_case(names):
     """Parametrize a test with the fixture `case`."""
     return pytest.mark.parametrize("case", [case_parameter(name) for name in names], indirect=True)
+
+
+def sampled_cases(names, always=()):
+    """Like `each_case`, for a costly check: the cases outside a fixed sample go to the part "sweeps"."""
+    sample = sample_of(names).union(always)
+    parameters = [case_parameter(name, marks=[] if name in sample else [pytest.mark.sweeps]) for name in names]
+    return pytest.mark.parametrize("case", parameters, indirect=True)
 
 
 def label_of(name):

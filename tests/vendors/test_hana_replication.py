@@ -12,6 +12,8 @@ from tests.support.cluster_data import data_of, diagnosed
 from tests.support.timed_logs import line, write
 from tests.vendors.vendor_clusters import NODES, report, result, sudo
 
+pytestmark = pytest.mark.bulk
+
 SITES = {"node01": "EAST", "node02": "WEST"}
 PRIMARY, SECONDARY = ("Promoted", "4:P", "PRIM"), ("Unpromoted", "4:S", "SOK")
 FORMER, BEHIND = ("Stopped", "1:P", "SFAIL"), ("Unpromoted", "4:S", "SFAIL")

@@ -9,6 +9,8 @@ from tests.support.cluster_data import diagnosed
 from tests.support.timed_logs import CONTROLLER, failed, line, started, write
 from tests.vendors.vendor_clusters import NODES, report, result, sudo
 
+pytestmark = pytest.mark.bulk
+
 WORK = "/usr/sap/HA1/ASCS00/work"
 ALERT_LOG = "/u01/app/oracle/diag/rdbms/orcl/ORCL/trace/alert_ORCL.log"
 BACKUP = line(588, "CRON[4]: (root) CMD (/usr/local/bin/cold-backup)")

@@ -8,6 +8,8 @@ import pytest
 
 from tests.collectors.node.fake_node import FAILED, OpenNode
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture
 def node(tmp_path):

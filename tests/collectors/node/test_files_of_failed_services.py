@@ -12,6 +12,8 @@ from collectors.redaction.hold_until_masked import BlockStore
 from ha_report.files.bundle_format import COMPLETE, NodeRecord
 from tests.collectors.node.fake_node import FAILED, facts, with_config
 
+pytestmark = pytest.mark.bulk
+
 UNIT = 'class="systemd" type="ledger"'
 
 

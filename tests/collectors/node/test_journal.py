@@ -8,6 +8,8 @@ import pytest
 from collectors.node.program import CollectionScope, program
 from tests.collectors.collecting import ALL_SHELLS, statuses
 
+pytestmark = pytest.mark.bulk
+
 BEGIN = 1_766_000_000
 # An entry a second, and a second line in some.
 JOURNALCTL = f"""#!{sys.executable}

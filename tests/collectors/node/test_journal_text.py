@@ -8,6 +8,8 @@ import pytest
 from collectors.node.journal_text import plain_entries
 from collectors.redaction.mask_file import Redactor
 
+pytestmark = pytest.mark.bulk
+
 HEADER = b"2026-05-04T10:00:00+0000 red shop[8]: "
 
 

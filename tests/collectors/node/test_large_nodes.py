@@ -9,6 +9,8 @@ import pytest
 from tests.collectors.collecting import ALL_SHELLS
 from tests.collectors.node.fake_node import with_config
 
+pytestmark = pytest.mark.bulk
+
 
 def with_share(node, code, **options):
     return node.sh(f"note_mounts() {{ remote_folders=' {node.root}/share'; }}; note_mounts; {code}", **options)

@@ -10,6 +10,8 @@ import pytest
 from tests.collectors.collecting import ALL_SHELLS
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 SCRIPTS = "; ".join(f". {ROOT}/collectors/node/{name}.sh" for name in ("safe_reading", "window", "vendor_traces"))
 END = datetime(2026, 11, 23, 12, 0, tzinfo=timezone.utc)
 FORMATS = {

@@ -11,6 +11,8 @@ import pytest
 from tests.collectors.collecting import ALL_SHELLS
 from tests.collectors.node.fake_node import ago, facts
 
+pytestmark = pytest.mark.bulk
+
 SADC = next(Path("/usr").glob("lib*/s*/sadc"), None)
 
 

@@ -14,6 +14,8 @@ from ha_report.logs.lines.named_things import _PATH
 from tests.collectors.collecting import ALL_SHELLS
 from tests.collectors.node.fake_node import KEY, NOBODY, Node, ago, facts, needs_root
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture
 def node(tmp_path):

@@ -13,6 +13,8 @@ from collectors.node.item import Item
 from collectors.node.program import CollectionScope, assemble_program, program
 from tests.collectors.collecting import ALL_SHELLS, left_of, nothing_is_left, start, statuses
 
+pytestmark = pytest.mark.bulk
+
 NOW = int(time.time())
 
 

@@ -11,6 +11,8 @@ from collectors.node import collected_items, program
 from collectors.node.program import CollectionScope, assemble_program
 from tests.collectors.collecting import ALL_SHELLS
 
+pytestmark = pytest.mark.bulk
+
 NOW = int(time.time())
 COMMANDS = {item.file: item.command for rows in collected_items.PHASES.values() for item in rows}
 RECORDS = '#!/bin/sh\necho "${0##*/} $* PROC_ROOT=$PROC_ROOT" >>"$CALLS"\n'

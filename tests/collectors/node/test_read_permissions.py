@@ -14,7 +14,7 @@ from ha_report.errors import PARTIAL
 from tests.collectors.collecting import ALL_SHELLS, nodes_of
 from tests.support.long_cases import first_is_quick
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="files of other accounts need root")
+pytestmark = [pytest.mark.bulk, pytest.mark.skipif(os.geteuid() != 0, reason="files of other accounts need root")]
 ACCOUNT = pwd.getpwnam("nobody")
 SECRET, OWN = b"only root may read this\n", b"the service wrote this\n"
 

@@ -8,6 +8,8 @@ from collectors.node.need_questions import calls_for, recorded_needs
 from tests.collectors.collecting import ALL_SHELLS
 from tests.collectors.node.fake_node import Node
 
+pytestmark = pytest.mark.bulk
+
 SECRETS = """
 password = /var/canary1
 api_key: canary2.example.org

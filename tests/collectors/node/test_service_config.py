@@ -8,6 +8,8 @@ import pytest
 from tests.collectors.collecting import ALL_SHELLS
 from tests.collectors.node.fake_node import FAILED, NOBODY, ago, needs_root, with_config
 
+pytestmark = pytest.mark.bulk
+
 COREUTILS = "cat head tail tac tr sort uniq cut stat id env date readlink tee mv chroot true test ls du wc dd"
 
 

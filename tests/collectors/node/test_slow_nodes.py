@@ -15,6 +15,8 @@ from ha_report.files import bundle_format
 from ha_report.files.bundle_format import ItemRecord, NodeRecord
 from tests.collectors.collecting import ALL_SHELLS, nodes_of, start, statuses
 
+pytestmark = pytest.mark.bulk
+
 ROWS = {item.file: item for rows in collected_items.PHASES.values() for item in rows}
 HANGS = "exec sleep 600"
 # Works for three seconds, and says so.

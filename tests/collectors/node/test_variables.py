@@ -6,6 +6,8 @@ import pytest
 
 from collectors.node.program import HERE
 
+pytestmark = pytest.mark.bulk
+
 # A function with a subshell as its body needs no declarations.
 FUNCTION = re.compile(r"(?m)^(?P<comment>(?:#.*\n)*)(?P<name>\w+)\(\) \{(?P<body> .*|\n(?s:.*?)\n)\}")
 SETTERS = (

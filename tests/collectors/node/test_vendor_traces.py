@@ -11,6 +11,8 @@ from collectors.node.program import CollectionScope, assemble_program
 from tests.collectors.collecting import ALL_SHELLS, statuses
 from tests.collectors.node.fake_node import FAILED, NOBODY, ago, facts, needs_root
 
+pytestmark = pytest.mark.bulk
+
 ASCS = {"InstanceName": "HA1_ASCS00_sapas"}
 WORK, HANA_TRACES = "usr/sap/HA1/ASCS00/work", "usr/sap/HA1/HDB00/db1/trace"
 HANA_TIME = "[7]{-1}[-1/-1] %F %T.000001 e Basis  a.cpp(1) : "

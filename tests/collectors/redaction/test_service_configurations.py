@@ -18,6 +18,8 @@ from tests.masking.outputs import files_in, run
 from tests.masking.secret_cib import CIB, HEAD
 from tests.support.growth import grows_evenly
 
+pytestmark = pytest.mark.bulk
+
 PLANTED = re.compile(r"«(.*?)»", re.DOTALL)
 TITLE = "# ha-report: service-config\n"
 

@@ -19,6 +19,8 @@ from tests.support.all_cases import each_case
 from tests.support.cluster_data import data_of, diagnosed
 from tests.support.small_cases import folder_of
 
+pytestmark = pytest.mark.bulk
+
 DRASTIC = ("interrupts", "destroys", "powers off")
 BOTH, ELM_ALONE = "Online: [ oak elm ]", "Online: [ elm ]\nOFFLINE: [ oak ]"
 

@@ -6,6 +6,8 @@ import pytest
 
 from tests.support.cluster_data import DATA, diagnosed
 
+pytestmark = pytest.mark.bulk
+
 CASES = re.split(r"^=== ", (DATA.parent / "service_failures.txt").read_text(), flags=re.MULTILINE)[1:]
 
 

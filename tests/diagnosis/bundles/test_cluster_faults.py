@@ -11,6 +11,8 @@ from tests.diagnosis.attribute_rules import below, everywhere, measured, rule
 from tests.placement.cibs import APP, cib
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 BUNDLES = ROOT / "tests/data/cluster_faults"
 
 

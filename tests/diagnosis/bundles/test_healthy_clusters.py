@@ -10,7 +10,10 @@ from ha_report.reading import read_cluster_data
 from tests.support.paths import ROOT
 
 KINDS = ROOT / "tests/data/kinds"
-pytestmark = pytest.mark.parametrize("kind", ["levels", "remote", "qdevice", "paf", "booth", "booth-passive"])
+pytestmark = [
+    pytest.mark.bulk,
+    pytest.mark.parametrize("kind", ["levels", "remote", "qdevice", "paf", "booth", "booth-passive"]),
+]
 
 
 def bundle(kind):

@@ -7,6 +7,8 @@ import pytest
 from tests.support.bundle_reports import report_on
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 BUNDLES = ROOT / "tests/data/units"
 
 

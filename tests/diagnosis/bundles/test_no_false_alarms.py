@@ -11,6 +11,8 @@ from tests.support.cluster_data import DATA, copied, data_of, diagnosed_copy, er
 from tests.support.outside import outside_files
 from tests.support.paths import SHARED
 
+pytestmark = pytest.mark.bulk
+
 CORPUS = SHARED / "corpus" / "dev"
 SEED = SHARED / "seed"
 # No result of a failed operation, and yet an incident: Heartbeat of 2001 takes over from a node that it calls dead, and an agent

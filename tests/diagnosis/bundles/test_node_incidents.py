@@ -11,6 +11,8 @@ from ha_report.history.periods import history_of
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 BUNDLES = ROOT / "tests/data/nodes"
 
 

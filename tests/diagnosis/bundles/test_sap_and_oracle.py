@@ -10,6 +10,8 @@ from ha_report.diagnosis.checks.run import violations_of
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 KINDS = ROOT / "tests/data/kinds"
 DISK_FULL = r"moved it to node01 .*/usr/sap/HA1/ASCS00/data.*(No space left|is full)"
 FILE_OWNER = r"moved it to node01 .*system01\.dbf.*Permission denied"

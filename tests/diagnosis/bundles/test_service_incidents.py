@@ -11,6 +11,8 @@ from ha_report.reading import read_cluster_data
 from tests.support.cluster_data import clues, data_of
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 # The end of the first finding's title, and words of its first step.
 CAUSES = {
     "binlog-owner": ("files in /var/lib/beanstalkd belong to root instead of beanstalkd", "the owner of these files"),

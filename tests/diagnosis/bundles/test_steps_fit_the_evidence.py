@@ -1,6 +1,10 @@
 """A finding neither denies a cause that it shows, nor advises a search that cannot succeed."""
 
+import pytest
+
 from tests.support.all_cases import each_case
+
+pytestmark = pytest.mark.bulk
 
 # Words that the titles and steps must have, and words that they must not.
 WORDS = {

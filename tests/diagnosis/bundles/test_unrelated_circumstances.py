@@ -7,7 +7,7 @@ import pytest
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.results.finding import Basis
-from tests.support.all_cases import FIELD, each_case
+from tests.support.all_cases import FIELD, sampled_cases
 from tests.support.cluster_data import diagnosed, unpack_archives
 
 pytestmark = pytest.mark.long
@@ -43,7 +43,7 @@ def folder(case):
         yield copy
 
 
-@each_case(BUNDLES)
+@sampled_cases(BUNDLES)
 def test_errors_and_faults_of_another_program_change_no_headline_and_add_no_command(case, folder):
     before = case.findings[0]
     rewrite(folder, ("journal.log", "syslog", "messages", "ha-log.txt"), with_errors)
@@ -54,7 +54,7 @@ def test_errors_and_faults_of_another_program_change_no_headline_and_add_no_comm
     assert commands(after) <= commands(before)
 
 
-@each_case(BUNDLES)
+@sampled_cases(BUNDLES)
 def test_without_the_words_of_the_service_no_command_changes_a_node(folder):
     for path in [*folder.rglob("*service_logs.txt"), *folder.rglob("pe-*")]:
         path.unlink()

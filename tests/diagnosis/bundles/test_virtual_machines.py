@@ -11,6 +11,8 @@ import pytest
 from tests.support.bundle_reports import report_on
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 MACHINES = ROOT / "tests/data/machines"
 
 

@@ -11,6 +11,8 @@ from ha_report.knowledge.base import Site, built_in_symptoms
 from tests.support.bundle_reports import report_on
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 CAPTURES = ROOT / "tests/data/incidents"
 
 

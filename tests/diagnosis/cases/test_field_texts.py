@@ -7,6 +7,8 @@ from benchmarks.field.cases import Program
 from tests.support.all_cases import FIELD, case_parameter
 from tests.support.known_failures import check_verdict
 
+pytestmark = pytest.mark.bulk
+
 LABELLED = [name for name, folder in FIELD.items() if folder.with_name("expect.txt").exists()]
 
 

@@ -18,6 +18,8 @@ from tests.diagnosis.checks.healthy import add, cib, data_with, drop, edit
 from tests.support.all_cases import case_parameter
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 CASES = [*cluster.CASES, *services.CASES, *sap.CASES]
 SUBJECT_OF = {check: subject for subject in SUBJECTS for check in checks_in(subject)}
 

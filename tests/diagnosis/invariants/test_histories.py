@@ -18,6 +18,8 @@ from reports.write_report import write_report
 from tests.lab.truth.forms import Form, unpack
 from tests.lab.truth.store import STORED
 
+pytestmark = pytest.mark.bulk
+
 NIGHT = BEGIN + timedelta(days=20)
 PAUSES = (timedelta(minutes=2), timedelta(minutes=7), timedelta(minutes=40), timedelta(days=2))
 ERRORS = ("the queue index is damaged", "the licence check failed", "cannot lock the spool", "the journal is corrupt")

@@ -16,10 +16,12 @@ from tests.diagnosis.invariants.present_tense import disagreeing_outputs, lastin
 from tests.diagnosis.invariants.quotations import misquotations
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES, changed_by_redaction
 from tests.diagnosis.invariants.unrelated_lines import changed_by_padding
-from tests.support.all_cases import FIELD, LAB, OWN, each_case
+from tests.support.all_cases import FIELD, LAB, OWN, each_case, sampled_cases
 from tests.support.cluster_data import diagnosed
 from tests.support.known_failures import listed_in
 from tests.support.outside import LISTED
+
+pytestmark = pytest.mark.bulk
 
 NAMES = [*OWN, *FIELD, *(name for name in LAB if name.startswith("lab/captures/"))]
 KNOWN = listed_in("known_violations.txt")
@@ -53,6 +55,7 @@ INVARIANTS = {
     "cut": Invariant(reversed_by_cuts, is_small),
     **{padding: Invariant(partial(changed_by_padding, padding), is_small) for padding in PADDINGS},
 }
+AS_STORED = {"agree", "quotes"}  # the others diagnose the case again, which is costly
 
 
 def surprises(name, case):
@@ -64,18 +67,30 @@ def surprises(name, case):
     return [f"{key} => {violation}" for violation in violations]
 
 
-@pytest.mark.long
-@each_case(NAMES)
-def test_the_invariants_hold(case, pytestconfig):
+def check(case, invariants, config):
     if f"read {case.name}" in KNOWN:
         assert case.data is None, "it can be read now; take it off known_violations.txt"
         pytest.xfail("nothing in it can be read")
     assert case.data, "nothing in it can be read"
-    names = pytestconfig.getoption("invariant") or INVARIANTS
+    asked = config.getoption("invariant") or INVARIANTS
+    assert set(asked) <= set(INVARIANTS), "no such invariant"
+    names = [name for name in asked if name in invariants]
     if lines := [line for name in names for line in surprises(name, case)]:
         pytest.fail("\n".join(lines), pytrace=False)
     if known := [name for name in names if f"{name} {case.name}" in KNOWN]:
         pytest.xfail(f"known violations: {', '.join(known)}")
+
+
+@pytest.mark.long
+@each_case(NAMES)
+def test_the_invariants_hold_for_a_case_as_it_is_stored(case, pytestconfig):
+    check(case, AS_STORED, pytestconfig)
+
+
+@pytest.mark.long
+@sampled_cases(NAMES, always=[line.partition(" ")[2] for line in KNOWN])
+def test_the_invariants_hold_when_a_case_is_changed(case, pytestconfig):
+    check(case, INVARIANTS.keys() - AS_STORED, pytestconfig)
 
 
 @each_case(["rules/ipaddr2-no-route/positive"])

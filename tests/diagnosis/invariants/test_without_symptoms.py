@@ -16,6 +16,8 @@ from tests.support.known_failures import listed_in, marks_for
 from tests.support.outside import outside_cases
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 # A site's rows replace the built-in ones of the same id, and these apply to nothing.
 NO_ROWS = Site(tuple(replace(row, agents=(), programs=(), event="") for row in built_in_symptoms()))
 KNOWN = listed_in("lost_without_rows.txt")

@@ -6,6 +6,8 @@ from tests.lab.truth.judge import Grade, judge
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.store import STORED
 
+pytestmark = pytest.mark.bulk
+
 RECORDING = Recording(STORED / "2")
 ALL_LOGS = {"node01", "node02", "node03"}
 

@@ -9,6 +9,8 @@ from tests.lab.truth.store import STORED
 from tests.lab.truth.trial import verdicts_on
 from tests.support.long_cases import first_is_quick
 
+pytestmark = [pytest.mark.cases, pytest.mark.bulk]
+
 RUNS = sorted(STORED.iterdir(), key=lambda run: int(run.name))
 
 

@@ -14,6 +14,8 @@ from ha_report.files.zstandard import zstd
 from parsers.logs.decompression import blocks_ahead
 from parsers.logs.scan import BLOCK
 
+pytestmark = pytest.mark.bulk
+
 TEXT = b"".join(b"%d line %s\n" % (number, b"x" * (number % 97)) for number in range(60_000))
 NOISE = b"".join(hashlib.sha512(b"%d" % number).digest() for number in range(50_000))  # cannot be packed
 PACK = {

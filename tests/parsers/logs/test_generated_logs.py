@@ -9,6 +9,8 @@ from parsers.logs.message_matching import pattern_table
 from parsers.logs.parsed_log import ParsedLog
 from tests.parsers.logs.generated_logs import generator, make
 
+pytestmark = pytest.mark.bulk
+
 
 def reading_of(path):
     reading = ParsedLog(InputFile("log"))

@@ -13,6 +13,8 @@ from parsers.logs.line_counts import SMALL_LOG_BYTES
 from parsers.read import ReadOptions, read
 from tests.parsers.logs.generated_logs import make
 
+pytestmark = pytest.mark.bulk
+
 UTC = timezone.utc
 SECOND = 1_000_000
 LINE = "2026-11-23T02:{:02}:{:02}+00:00 node01 daemon[7]: what {} said\n"

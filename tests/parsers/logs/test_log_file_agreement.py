@@ -19,6 +19,8 @@ from tests.parsers.logs.slow_reader import ANCHORS, Slow, matches_of, read_candi
 from tests.support.outside import outside_cases
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 DATA = ROOT / "tests/data/rules"
 DEMO = ROOT / "ha_report" / "demo"
 LOGS = ("pacemaker.log", "corosync.log", "ha-log", "ha-log.txt", "syslog", "messages", "journal.log")

@@ -13,6 +13,8 @@ from parsers.logs.rotated_logs import LogHead, logs_outside
 from parsers.logs.window import ReadWindow
 from parsers.read import ReadOptions, read
 
+pytestmark = pytest.mark.bulk
+
 UTC = timezone.utc
 BEGIN = datetime(2026, 9, 6, tzinfo=UTC)
 NAMES = ("messages-{}.gz", "messages.{}.gz", "syslog.{}.gz")

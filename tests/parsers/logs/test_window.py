@@ -14,6 +14,8 @@ from parsers.read import ReadOptions, read
 from tests.parsers.logs.generated_logs import make
 from tests.support.long_cases import first_is_quick
 
+pytestmark = pytest.mark.bulk
+
 UTC = timezone.utc
 NEVER = 1 << 60
 

@@ -8,6 +8,8 @@ from reports.exports.report_json import render
 from tests.reports.exports.schema import CLOSED, PUBLISHED
 from tests.reports.sample_data import HOSTILE, NO_ROUTE, START, VERSION, cluster_data, hostile, nic_none
 
+pytestmark = pytest.mark.bulk
+
 
 @pytest.fixture
 def document():

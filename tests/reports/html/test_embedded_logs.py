@@ -11,6 +11,8 @@ from tests.masking.outputs import data_of, run
 from tests.masking.secret_cib import CIB, NAMED
 from tests.reports.html.logged import FAILURE, WITH_UNDATED_LOG, line, write_bundle
 
+pytestmark = pytest.mark.bulk
+
 KEY = "MIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSjAgEAAoIBAQC7VJTUt9Us8cKj"
 
 

@@ -30,6 +30,8 @@ from tests.reports.sample_data import (
     repeating,
 )
 
+pytestmark = pytest.mark.bulk
+
 
 def page(data, *findings):
     return Page(render(build_report(data, findings, version=VERSION)))

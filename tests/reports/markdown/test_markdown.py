@@ -23,6 +23,8 @@ from tests.reports.sample_data import (
     repeating,
 )
 
+pytestmark = pytest.mark.bulk
+
 
 def outside_fences(text):
     """Return the text less its code fences, as CommonMark reads them."""

@@ -17,6 +17,8 @@ from tests.reports.postmortem.web_cluster import CONFIGURATION, line, report_of,
 from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, quiet
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 FAILOVER = (
     result("00:00", "start", "node01"),
     line("10:00", "node02", "Node node01 state is now lost"),

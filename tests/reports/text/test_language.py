@@ -23,6 +23,8 @@ from tests.reports.samples import SAMPLES
 from tests.support.all_cases import LAB, each_case
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.bulk
+
 TOOL = runpy.run_path(str(ROOT / "tools/translations.py"))
 OTHERS = LANGUAGES[1:]
 RULES = sorted((ROOT / "ha_report/diagnosis/rules").rglob("*.py"))

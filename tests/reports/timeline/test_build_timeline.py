@@ -20,6 +20,8 @@ from tests.reports.sample_data import (
 from tests.reports.timeline.long_histories import months
 from tests.reports.timeline.timelines import bar, node, second, start, stop, timeline_of
 
+pytestmark = pytest.mark.bulk
+
 
 def test_where_nothing_has_a_time_there_is_no_timeline():
     assert timeline_of(cluster_data()) is None

@@ -13,6 +13,8 @@ from reports.html.page import render
 from reports.timeline.layout import ERRORS_HEIGHT, GAP, TimelineLayout
 from tests.reports.sample_data import BEGIN, BEGIN_US, VERSION, cluster_data, event, nic_none
 
+pytestmark = pytest.mark.bulk
+
 SECOND = 1_000_000
 MINUTES = timedelta(seconds=180)  # a second in each of the coarsest bins
 

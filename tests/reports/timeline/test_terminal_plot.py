@@ -1,5 +1,7 @@
 from datetime import timedelta
 
+import pytest
+
 from ha_report.cluster.model.core import NodeState
 from ha_report.content.build_report import build_report
 from reports.terminal.full_view import lines
@@ -7,6 +9,8 @@ from reports.terminal.style import WIDTH
 from reports.timeline import terminal_plot
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, event, nic_none, quiet, result
 from tests.reports.timeline.long_histories import months
+
+pytestmark = pytest.mark.bulk
 
 
 def timeline(made):
