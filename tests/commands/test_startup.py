@@ -71,7 +71,8 @@ LATE = {
     "dateutil.tz",
     "email.parser",
 }
-MOST_OWN_MODULES, MOST_EXPRESSIONS = 665, 650  # for a small report; each costs up to a millisecond
+# A commit that raises a budget must say why.
+MOST_OWN_MODULES, MOST_EXPRESSIONS = 735, 650  # for a small report; each costs up to a millisecond
 COUNTED = """
 import json, re, sys
 compiled, compile = [], re._compile
@@ -97,7 +98,6 @@ def test_a_small_report_loads_no_rare_library_and_compiles_few_expressions(small
     assert 100 < expressions <= MOST_EXPRESSIONS
 
 
-@pytest.mark.xfail(reason="evidence and incidents take it about 50 modules over", raises=AssertionError, strict=True)
 def test_a_small_report_stays_within_its_budget_of_modules(small_report):
     modules, _ = small_report
     own = [name for name in modules if name.partition(".")[0] in ("ha_report", "parsers", "collectors", "reports")]

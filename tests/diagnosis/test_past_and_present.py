@@ -117,7 +117,7 @@ def test_each_restart_of_a_daemon_counts_though_they_are_in_one_second(report_on
     end = log(("red", "pacemakerd", "error: Child respawn count exceeded by pacemaker-based"))
     [finding] = [each for each in report_on(messages=again * 5 + end).findings if each.rule == "daemon-died"]
     assert "died 5 times" in finding.title
-    assert "It was restarted" not in finding.cause
+    assert "was restarted." not in finding.cause
 
 
 @pytest.mark.parametrize(("epoch", "is_down"), [(6, True), (8, False)])

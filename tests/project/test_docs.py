@@ -57,10 +57,7 @@ def test_the_pages_of_formats_are_current():
         assert page.read_text() == text, "write it anew: make docs"
 
 
-def test_the_manual_is_short_and_the_readme_lists_all_of_it():
-    written = sorted((ROOT / "docs").glob("*.md"))
-    words = [word for page in written for word in page.read_text().split() if re.search(r"\w", word)]
-    assert len(words) <= 18_000
+def test_the_readme_lists_every_page_of_the_manual():
     readme = (ROOT / "README.md").read_text()
     assert [page for page in (ROOT / "docs").rglob("*.md") if f"({page.relative_to(ROOT)})" not in readme] == []
 

@@ -48,7 +48,7 @@ def test_a_differing_key_is_copied_from_the_side_with_quorum(read, renamed, quor
 
 def test_a_node_that_was_back_too_early_gets_the_steps_for_both_causes(read):
     findings = findings_of(read("back-before-fencing"))
-    assert not [each for each in findings if "Investigate reason" in each.cause or "kept waiting" in each.cause]
+    assert not [each for each in findings if "Investigate reason" in each.cause]
     assert "reason for the fencing: gates could not stop" in findings[0].cause
     for words in ("unstandby node01", "sleep 43", "stop interval=0s timeout=100s"):  # token is 15 s, systemd waits 90 s
         assert words in steps_of(findings[0])

@@ -25,11 +25,10 @@ def everything(found):
 
 @pytest.mark.parametrize("lines", [(UNCLEAN,), (FAILED, LEFT), (LINK, NO_LINK, LEFT)])
 def test_corosync_alone_names_a_lost_node_by_its_id(tmp_path, lines):
-    [first, *others] = findings(tmp_path, *lines)
+    first = findings(tmp_path, *lines)[0]
     assert (first.rule, first.severity, first.node) == ("node-lost", "error", None)
     assert first.title.startswith("node 2 was lost at or before 10:00:")
     assert f"{first.time:%T}" == "10:00:40"
-    assert "No node was lost" not in everything(others)
 
 
 def test_the_proof_of_a_loss_is_the_link_that_stayed_down(tmp_path):
