@@ -117,10 +117,26 @@ def test_a_report_on_a_log_loads_no_scheduler_and_no_reader_of_documents(tmp_pat
     [
         (
             ["--format", "nagios"],
-            "content.event_table content.report_data findings.proof_lines findings.remedy_steps terminal timeline",
+            [
+                "reports.content.event_table",
+                "reports.content.report_data",
+                "ha_report.content.proof_lines",
+                "reports.findings.remedy_steps",
+                "reports.terminal",
+                "reports.timeline",
+            ],
         ),
-        (["--brief"], "content.event_importance content.event_table content.excerpts content.report_data timeline"),
-        ([], "html markdown postmortem"),
+        (
+            ["--brief"],
+            [
+                "ha_report.content.event_importance",
+                "reports.content.event_table",
+                "reports.content.excerpts",
+                "reports.content.report_data",
+                "reports.timeline",
+            ],
+        ),
+        ([], ["reports.html", "reports.markdown", "reports.postmortem"]),
     ],
     ids=["nagios", "brief", "whole"],
 )
@@ -129,7 +145,7 @@ def test_a_view_loads_nothing_that_only_others_show(view, unused):
     command = [sys.executable, "-c", COUNTED, "show", *view, demo.path("nic")]
     modules, _ = json.loads(subprocess.run(command, check=True, capture_output=True).stdout.splitlines()[-1])
     assert "reports.summary.summary_data" in modules
-    names = {f"reports.{name}" for name in unused.split()}
+    names = set(unused)
     assert all(map(find_spec, names))
     assert not names & set(modules)
 
