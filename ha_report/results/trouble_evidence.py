@@ -18,7 +18,7 @@ class Clue(NamedTuple):
 
 
 class TroubleEvidence(NamedTuple):
-    """The four parts, each in the order in which it is read."""
+    """The parts, each in the order in which it is read."""
 
     time: datetime
     has_logs: bool  # whether any log covers that time
@@ -26,8 +26,15 @@ class TroubleEvidence(NamedTuple):
     unusual: tuple[Clue, ...]  # logged by other programs shortly before, and not usually
     done: tuple[Clue, ...]  # commands, jobs, packages and changes
     differs: tuple[Clue, ...]  # of what the service uses: from another node, or from its last start
+    waited: tuple[Clue, ...] = ()  # for a timeout or a silent node: what processes waited for, and unusual measures
 
     @property
     def parts(self) -> dict[str, tuple[Clue, ...]]:
         """The parts by their names."""
-        return {"said": self.said, "unusual": self.unusual, "done": self.done, "differs": self.differs}
+        return {
+            "said": self.said,
+            "unusual": self.unusual,
+            "done": self.done,
+            "differs": self.differs,
+            "waited": self.waited,
+        }

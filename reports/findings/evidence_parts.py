@@ -1,6 +1,6 @@
 """Chooses the clues that stand under a headline, and lays them out with the finding's own parts.
 
-The labels say only what a clue is.  The four parts take turns, so that none pushes out another.
+The labels say only what a clue is.  The parts take turns, so that none pushes out another.
 """
 
 from collections.abc import Iterable, Sequence
@@ -23,8 +23,15 @@ _CLUES_FOR_CONFIRMED_CAUSE = 3
 _MINOR_CLUES = 2  # of a part
 _LONGEST_MESSAGE, _LONGEST_VALUE = 320, 160  # characters
 _THING = lazy_compile(r"/[\w./@+-]*\w|\b\d+(?:\.\d+){3}\b")  # a path or an address
-_TURNS = ("said", "differs", "unusual", "done")
-_ASPECTS = {"said": Aspect.SAID, "unusual": Aspect.SAID, "done": Aspect.CHANGED, "differs": Aspect.DIFFERS}
+_TURNS = ("waited", "said", "differs", "unusual", "done")
+_ASPECTS = {
+    "said": Aspect.SAID,
+    "unusual": Aspect.SAID,
+    "done": Aspect.CHANGED,
+    "differs": Aspect.DIFFERS,
+    "waited": Aspect.SAID,
+}
+_LABELS = {"done": Phrase("Done before"), "waited": Phrase("Meanwhile")}
 _PREFIX_LENGTH = 24  # characters of a message, such as its level, that a title may lack and still tell it
 
 
@@ -90,7 +97,7 @@ def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[
         return [*telling, *minor[:_MINOR_CLUES]]
     if finding.resource is None:  # why a machine went down is often in a line that does not sound like an error
         return [*telling, *minor[:_MINOR_CLUES]] if name == "unusual" else telling
-    if name == "said":
+    if name in ("said", "waited"):
         return telling
     if name in ("done", "differs") and (not finding.claim.faulty or finding.claim.faulty not in finding.title):
         return telling[:1]
@@ -125,7 +132,7 @@ def _entry_of(name: str, clue: Clue, evidence: TroubleEvidence) -> _Entry:
         sentence = with_words(clue.text, _short_value)
         if name == "done":
             sentence = Phrase.joined((_time_word(clue, evidence), sentence))
-        label = Phrase("Done before") if name == "done" else LABELS[aspect]
+        label = _LABELS.get(name, LABELS[aspect])
         return _Entry(aspect, label, Part(aspect, sentence, clue.proof))
     words = elide_middle(" ".join(clue.text.split()), _LONGEST_MESSAGE)
     if name == "unusual":
