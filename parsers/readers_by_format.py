@@ -42,6 +42,10 @@ SYSTEM_READERS = {
     "system-vendor-traces": "",
     **dict.fromkeys(("system-bonds", "system-sar", "system-culprits", "system-jobs", "system-last-starts"), ""),
 }
+# Formats with samples of measures; see ha_report/cluster/model/metrics.py.
+METRIC_READERS = {
+    "system-sar": "system.sar.metrics",
+}
 # The readers of these also take the node's time.
 FORMATS_WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")
 # These outputs are also read when pasted into a log or below another output.
