@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.nodes.departures import quotes_node_loss
 from ha_report.cluster.nodes.fencing import fencings
@@ -57,10 +57,7 @@ def failures_of_each(data: ClusterData, findings: Iterable[Finding]) -> list[fro
 
     An error explains a failure if it quotes one of its lines.
     """
-    by_line: dict[Source, list[int]] = defaultdict(list)
-    for number, failure in enumerate(failures(data)):
-        for source in failure.sources:
-            by_line[source].append(number)
+    by_line = _failures_by_line(data)
     explained = []
     for finding in findings:
         numbers: set[int] = set()
@@ -70,6 +67,15 @@ def failures_of_each(data: ClusterData, findings: Iterable[Finding]) -> list[fro
                 numbers.update(by_line.get(Source(line.file, line.line), ()))
         explained.append(frozenset(numbers))
     return explained
+
+
+@per_window
+def _failures_by_line(data: ClusterData) -> dict[Source, list[int]]:
+    by_line: dict[Source, list[int]] = defaultdict(list)
+    for number, failure in enumerate(failures(data)):
+        for source in failure.sources:
+            by_line[source].append(number)
+    return by_line
 
 
 def explained_failures(data: ClusterData, findings: Sequence[Finding]) -> set[Failure]:

@@ -20,6 +20,7 @@ from ha_report.diagnosis.claims.link_wording import finish_findings, with_repeat
 from ha_report.diagnosis.claims.ranking import Rank, ranks_of
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
+from ha_report.diagnosis.claims.subjects import with_trouble_and_incidents
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.history.last_state import has_outage
@@ -61,62 +62,101 @@ def findings_of(data: ClusterData, chosen: Incident | None = None) -> list[Findi
 def diagnosis_of(data: ClusterData, chosen: Incident | None = None) -> Diagnosis:
     """Return the findings with all claims, edges and ranks.  A `chosen` incident gets findings of its own."""
     whole = data.whole or data
-    data = _focused(whole, chosen)
-    rules_by_id = {rule.id: rule for rule in rules()}
-    claims: list[Finding] = []
-    edges: list[Edge] = []
-    kept: dict[int, Finding] = {}
+    claims = _ClaimGraph(_focused(whole, chosen))
+    claims.run_rules()
+    claims.drop_redundant()
+    claims.explain_the_rest()
+    claims.limit_to_window(whole)
+    claims.merge_repeats()
+    claims.link_causes()
+    return claims.ranked_and_worded()
 
-    def add(drafts: Iterable[Finding]) -> None:
+
+class _ClaimGraph:
+    """The claims of one diagnosis and their edges.  Each public method is a stage of `diagnosis_of`."""
+
+    def __init__(self, data: ClusterData) -> None:
+        self._data = data
+        self._rules = {rule.id: rule for rule in rules()}
+        self._all: list[Finding] = []
+        self._kept: dict[int, Finding] = {}
+        self._edges: list[Edge] = []
+
+    def run_rules(self) -> None:
+        """Have the rules find the troubles and states, and decide the cause of each."""
+        for rule in rules():
+            if not (rule.after_others or rule.last_resort):
+                self._add(rule(self._data))
+        self._add(finding for rule in rules() if rule.last_resort for finding in rule(self._data, self._all))
+
+    def drop_redundant(self) -> None:
+        """Keep the best claim on each failure, obstacle and message."""
+        self._drop(graph.rival_edges(self._data, self._kept, self._rules))
+        self._drop(graph.rival_obstacle_edges(self._kept))
+        self._drop(graph.covered_message_edges(self._kept))
+        self._drop(graph.preceding_monitor_edges(self._data, self._kept))
+        others = {number: finding for number, finding in self._kept.items() if not _is_bug_notice(finding)}
+        if has_outage(self._data) and all(finding.claim.topic is Topic.MISSING_DATA for finding in others.values()):
+            self._kept = others
+
+    def explain_the_rest(self) -> None:
+        """Run the rules that look at what no claim explains."""
+        for rule in rules():
+            if rule.after_others:
+                self._add(rule(self._data, list(self._kept.values())))
+
+    def limit_to_window(self, whole: ClusterData) -> None:
+        """Drop the claims outside the period that the user asked for."""
+        if whole.asked != ALL_TIMES:
+            self._kept = {number: finding for number, finding in self._kept.items() if is_asked_for(whole, finding)}
+
+    def merge_repeats(self) -> None:
+        """Make one claim of those on the same fault, and then a notice of each that did no harm."""
+        for merged, others in list(recurrences(self._data, self._kept, self._rules)):
+            self._kept[others[0].source] = merged
+            self._drop(others)
+        # This late, because only errors compete to explain a failure.
+        self._kept = {number: as_notice_if_harmless(self._data, finding) for number, finding in self._kept.items()}
+
+    def link_causes(self) -> None:
+        """Link each claim to the one that caused it.  The cause gains its outages, and it gains the cause's depth."""
+        causes = list(graph.cause_edges(self._data, self._kept))
+        self._edges += causes
+        self._kept |= graph.with_outages_of_effects(self._kept, causes)
+        self._all = [self._kept.get(number, finding) for number, finding in enumerate(self._all)]
+        for source, _, target in causes:
+            self._kept[target] = graph.inherit_depth(self._all[source], self._all[target])
+
+    def ranked_and_worded(self) -> Diagnosis:
+        """Rank the kept claims, and give each its links, its impact and its final steps."""
+        data, claims, edges = self._data, self._all, self._edges
+        ranks = ranks_of(data, self._kept, self._rules)
+        findings = finish_findings(data, claims, edges, list(ranks), self._rules)
+        findings = with_repeats(data, dict(zip(ranks, findings, strict=True)), claims, edges)
+        return Diagnosis([with_restoring_steps(data, finding) for finding in findings], claims, edges, ranks)
+
+    def _add(self, drafts: Iterable[Finding]) -> None:
         for draft in list(drafts):
-            finding = without_needless_repair(data, with_recovery_time(data, draft))
-            finding = with_outages(data, adjust_if_over(data, finding))
-            kept[len(claims)] = finding
-            claims.append(finding)
+            claim = _placed_in_history(self._data, draft)
+            self._kept[len(self._all)] = claim
+            self._all.append(claim)
 
-    def drop(new_edges: Iterable[Edge]) -> None:
-        for edge in list(new_edges):
-            del kept[edge.target]
-            edges.append(edge)
+    def _drop(self, edges: Iterable[Edge]) -> None:
+        for edge in list(edges):
+            del self._kept[edge.target]
+            self._edges.append(edge)
 
-    add(finding for rule in rules() if not (rule.after_others or rule.last_resort) for finding in rule(data))
-    add(finding for rule in rules() if rule.last_resort for finding in rule(data, claims))
-    drop(graph.rival_edges(data, kept, rules_by_id))
-    drop(graph.rival_obstacle_edges(kept))
-    drop(graph.covered_message_edges(kept))
-    drop(graph.preceding_monitor_edges(data, kept))
-    other_claims = {number: finding for number, finding in kept.items() if not _is_bug_notice(finding)}
-    if has_outage(data) and all(finding.claim.topic is Topic.MISSING_DATA for finding in other_claims.values()):
-        kept = other_claims
-    for rule in rules():
-        if rule.after_others:
-            add(rule(data, list(kept.values())))
-    kept = _in_window(whole, kept)
-    for merged, others in list(recurrences(data, kept, rules_by_id)):
-        kept[others[0].source] = merged
-        drop(others)
-    # This late, because only errors compete to explain a failure.
-    kept = {number: as_notice_if_harmless(data, finding) for number, finding in kept.items()}
-    causes = list(graph.cause_edges(data, kept))
-    kept |= graph.with_outages_of_effects(kept, causes)
-    edges += causes
-    claims = [kept.get(number, finding) for number, finding in enumerate(claims)]
-    kept |= {target: graph.inherit_depth(claims[source], claims[target]) for source, _, target in causes}
-    ranks = ranks_of(data, kept, rules_by_id)
-    findings = finish_findings(data, claims, edges, list(ranks), rules_by_id)
-    findings = with_repeats(data, dict(zip(ranks, findings, strict=True)), claims, edges)
-    return Diagnosis([with_restoring_steps(data, finding) for finding in findings], claims, edges, ranks)
+
+def _placed_in_history(data: ClusterData, draft: Finding) -> Finding:
+    """Add to a rule's finding whether it is over, what it keeps down, and its trouble and incidents."""
+    finding = without_needless_repair(data, with_recovery_time(data, draft))
+    finding = with_outages(data, adjust_if_over(data, finding))
+    return with_trouble_and_incidents(data, finding)
 
 
 def _focused(whole: ClusterData, chosen: Incident | None) -> ClusterData:
     """Mark the chosen period, so that it is investigated even amid many equal failures."""
     return replace(whole, asked=Window(*chosen.span)) if chosen and chosen.begin.time_us else whole
-
-
-def _in_window(data: ClusterData, claims: dict[int, Finding]) -> dict[int, Finding]:
-    if data.asked == ALL_TIMES:
-        return claims
-    return {number: finding for number, finding in claims.items() if is_asked_for(data, finding)}
 
 
 def _is_bug_notice(finding: Finding) -> bool:

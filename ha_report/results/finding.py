@@ -68,13 +68,15 @@ class Claim(NamedTuple):
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
     tested: tuple[Tested, ...] = ()
     over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
-    facts: tuple[str, ...] = ()  # ids of the facts that it explains and its title states
+    facts: tuple[str, ...] = ()  # ids of the facts that it explains; its title states the first
     lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     caused_by: int | None = None  # the index of the finding that it names as its cause
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
     basis: Basis | None = None  # None in a draft: its `Rule` then derives it from the depth and the confidence
     repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
+    trouble_id: str | None = None  # the fact of the failure or lost node whose evidence it shows
+    incidents: tuple[int, ...] = ()  # the numbers of the incidents that it is about, in order of time
 
     @property
     def is_about_future(self) -> bool:
@@ -142,6 +144,7 @@ class Finding(NamedTuple):
     workaround: tuple[str, ...] = ()  # the lines that bring it back at once, whatever the cause
     observed: TroubleEvidence | None = None  # added for reports, by evidence/gather.py
     outcome: str | None = None  # how things stand at the end of the files, shown beside the title: "over by 10:20:04"
+    open_question: str | None = None  # if the title gives part of the cause: "why the process crashed is not known"
 
     @property
     def basis(self) -> Basis:

@@ -15,6 +15,7 @@ from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.network_cards import pasted_card_fault
 from ha_report.diagnosis.claims.graph import Edge, Relation, inherit_depth
+from ha_report.diagnosis.claims.subjects import with_all_failures
 from ha_report.diagnosis.findings.from_cause import also_relevant
 from ha_report.diagnosis.findings.last_changes import with_changes
 from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
@@ -137,7 +138,7 @@ def _finish_finding(data: ClusterData, finding: Finding) -> Finding:
         ):
             distinct.append(part)
     parts = tuple(part for aspect in Aspect for part in distinct if part.aspect is aspect and part.sentence)
-    return with_shown_confidence(finding)._replace(
+    return with_shown_confidence(with_all_failures(data, finding))._replace(
         cause=Phrase.joined(
             part.sentence for part in parts if not (part.words and is_mentioned(part.words, finding.title))
         ),
@@ -155,7 +156,9 @@ def _with_monitor(data: ClusterData, start: Finding, monitor: Finding | None) ->
     failed = fact_with_id(data, monitor.claim.facts[0])
     sentence = Phrase("{failure}, for the same reason.", failure=describe_start(data, [failed]).text)
     part = Part(Aspect.IMPACT, sentence, monitor.evidence, facts=(failed.id,))
-    return with_explained_facts(start, [failed])._replace(time=monitor.time, parts=(part, *start.parts))
+    incidents = tuple(sorted({*monitor.claim.incidents, *start.claim.incidents}))
+    claim = start.claim._replace(trouble_id=monitor.claim.trouble_id, incidents=incidents)
+    return with_explained_facts(start._replace(time=monitor.time, parts=(part, *start.parts), claim=claim), [failed])
 
 
 def _with_cause(data: ClusterData, effect: Finding, rule: Rule, cause: Finding, index: int) -> Finding:

@@ -102,12 +102,15 @@ def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
         note = Phrase("The first and the latest were investigated; the others have the same result and messages.")
     else:
         note = Phrase("")
+    incidents = {number for finding in (latest, *earlier) for number in finding.claim.incidents}
     quoted = earlier if nodes else earlier[:1]
     proof = tuple(line for finding in quoted for line in finding.evidence[:1])
     return latest._replace(
         parts=(*latest.parts, Part(Aspect.CAUSE, note)),
         evidence=(*latest.evidence, *proof),
-        claim=latest.claim._replace(facts=facts, nodes=(*latest.claim.nodes, *nodes)),
+        claim=latest.claim._replace(
+            facts=facts, incidents=tuple(sorted(incidents)), nodes=(*latest.claim.nodes, *nodes)
+        ),
     )
 
 

@@ -99,7 +99,7 @@ def _requested_reboot_finding(data: ClusterData, end: BootEnd) -> Finding:
         node=end.boot.node,
         time=utc(end.time_us),
         evidence=quotes(data, end.sources),
-        claim=Claim(facts=ids_of(fact)),
+        claim=Claim(facts=ids_of(fact), trouble_id=fact_of_boot(data, end.boot).id),
     )
     return with_requester_named(data, draft, trouble_of_boot(end), fact)
 
@@ -125,7 +125,12 @@ def _unplanned_reboot_finding(data: ClusterData, end: BootEnd, severity: str) ->
         evidence=quotes(data, [*end.sources, end.boot.source]),
         remedy=(*unexplained_reset_steps(data, end), *frame.after),
         verify=(watch(data),),
-        claim=Claim(depth=Depth.FAILURE, over_us=rejoined_after_boot(data, node, end.boot.time_us), facts=ids_of(fact)),
+        claim=Claim(
+            depth=Depth.FAILURE,
+            over_us=rejoined_after_boot(data, node, end.boot.time_us),
+            facts=ids_of(fact),
+            trouble_id=fact_of_boot(data, end.boot).id,
+        ),
     )
     return investigate_draft(data, draft, trouble_of_boot(end), frame)
 
