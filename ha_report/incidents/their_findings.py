@@ -17,7 +17,9 @@ def incidents_about(data: ClusterData, finding: Finding) -> list[Incident]:
 
 @per_window
 def _incidents_by_number(data: ClusterData) -> dict[int | None, Incident]:
-    return {incident.number: incident for incident in incidents_of(data)}
+    """Map the numbers that findings carry to the incidents in the window, which numbers them anew."""
+    numbers = (each.number for each in incidents_of(data.whole or data) if not data.whole or is_in_window(data, each))
+    return dict(zip(numbers, incidents_of(data), strict=True))
 
 
 def is_asked_for(whole: ClusterData, finding: Finding) -> bool:

@@ -76,7 +76,7 @@ class Claim(NamedTuple):
     basis: Basis | None = None  # None in a draft: its `Rule` then derives it from the depth and the confidence
     repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
     trouble_id: str | None = None  # the fact of the failure or lost node whose evidence it shows
-    incidents: tuple[int, ...] = ()  # the numbers of the incidents that it is about, in order of time
+    incidents: tuple[int, ...] = ()  # the incidents that it is about, as numbered without a window
 
     @property
     def is_about_future(self) -> bool:

@@ -20,6 +20,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_failures import failed_facts
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_lines_with_marks
@@ -91,6 +92,7 @@ def _finding(data: ClusterData, stale: StaleFailure) -> Finding:
         ),
         resource=failure.first.resource,
         node=failure.node,
+        claim=Claim(trouble_id=failed_facts(data)[failure].id),
         time=utc(stale.failed_us),
         evidence=quotes(data, [stale.status_line, stale.restart.source if stale.restart else None]),
         remedy=tuple(_remedy(data, stale)),
