@@ -10,6 +10,7 @@ from ha_report.incidents.model import Incident
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
 from ha_report.page_logs.gather import all_logs, logs_around_incidents
+from ha_report.page_logs.scope import LineScope
 from reports.content.report_data import Report
 from reports.write_report import ReportContents
 
@@ -19,16 +20,20 @@ def report_on(
 ) -> ReportContents:
     """Return the contents of a report, by default without secrets; the files of `data` must be open.
 
-    `logs` says which lines the page holds: "none", those around "incidents", or "all".
+    `logs` says which lines the page holds: "none", those that bear on the "incidents", all those "nearby", or "all".
     """
     findings = findings_of(data, chosen)
     report = build_report(data, findings, version=__version__, answers=answers_of(data), chosen=chosen)
     mask = mask or Mask(data)
-    contents = mask(contents_of(data, report))
+    scope, contexts = LineScope(data, report), report.contexts
+    report.contexts = {line: scope.narrowed(context) for line, context in contexts.items()}
+    report.notes += mask.warnings
+    contents, _ = mask((contents_of(data, report), contexts))  # any neighbour can show that a line holds a secret
     if logs == "none":
         return contents
-    gather = all_logs if logs == "all" else logs_around_incidents
-    return contents._replace(logs=gather(data, report, mask))
+    if logs == "all":
+        return contents._replace(logs=all_logs(data, report, mask))
+    return contents._replace(logs=logs_around_incidents(data, report, mask, None if logs == "nearby" else scope))
 
 
 def contents_of(data: ClusterData, report: Report) -> ReportContents:

@@ -34,6 +34,11 @@ NOT_OBTAINED = lazy_compile(
 LONGEST_FAILURE = 100  # bytes before the name
 # AADSTS7000222, ORA-01017, AccessDenied, invalid_grant
 ERROR_CODE = lazy_compile(rb"(?:[A-Z]{2,8}-?\d{3,8}|E[A-Z]{2,14}|(?:[A-Z][a-z]{1,15}){1,6}|[a-z_]{3,30}): [A-Za-z]")
+# NoCredentialProviders, ExpiredToken, CredentialUnavailableError
+ERROR_NAME = lazy_compile(
+    rb"(?=[A-Za-z]{0,60}(?:Not?|Invalid|Expired|Missing|Unable|Unauthorized|Unknown|Denied|Failed|Failure|Error|Exception)(?![a-z]))"
+    rb"(?:[A-Z][a-z]{1,15}){2,6}(?=[.,:;)\"']?(?:\s|$))"
+)
 REFUSAL = lazy_compile(rb"(?:invalid|unauthorized|unsupported|expired|missing)_[a-z_]{1,48}")
 PLAIN_WORDS = lazy_compile(rb"[A-Z]?[a-z]{1,15}(?:[ _][a-z]{1,15}){0,3}(?=[.,]?(?:\s|$))")
 
@@ -71,7 +76,7 @@ def _is_reason(text: bytes, begin: int, end: int) -> bool:
         return len(words) > 1 and all(map(is_common, words))
     if plain and b"_" in plain[0].partition(b" ")[0]:  # one common word does not make my_secret_word an error
         return all(map(is_common, words)) or bool(REFUSAL.fullmatch(plain[0].partition(b" ")[0]))
-    return any(map(is_common, words)) or bool(ERROR_CODE.match(text, colon.end()))
+    return any(map(is_common, words)) or any(form.match(text, colon.end()) for form in (ERROR_CODE, ERROR_NAME))
 
 
 def _is_resource(text: bytes, begin: int, end: int) -> bool:

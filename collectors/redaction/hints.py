@@ -36,6 +36,7 @@ _HINT_BY_LITERAL = {
     b"credential": b"credential" + _anything_but(b"s authenticated "),  # libqb, for each connection
     b"onnect(": rb"onnect\(" + _anything_but(b"/dev/shm/"),  # the same
     b"connect to ": rb"connect to \S+ [uU]",
+    **{word: word + rb"(?:\w+ )?[\w$#]+/" for word in (b"connect ", b"CONNECT ", b"conn ", b"CONN ")},
     b"://": rb"://\S*[@?]",
     b"line ": rb"line \d",
     b"432:": rb":\d\d?432:",

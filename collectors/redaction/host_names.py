@@ -48,6 +48,12 @@ CERTAIN_HOST_PATTERNS = tuple(
         (rb"--(?:[a-z]{1,20}-){0,2}(?:host=|hostname[ =])", END),
         (rb"host(?:(?<=rhost)=|(?<= host)(?: ?name)? \"|(?<=resolve host)(?:name|:) )", END),
         (rb"server(?:(?<=nfs: server) |(?<=ldapserver)=| (?:on|at) [\"'])", END),
+        (rb"\(HOST ?= ?", rb"\)"),  # Oracle Net
+        (rb" \((?<=:[0-9a-f]{2} \()", rb"\) via "),  # a client of dhcpd
+        (rb"DHCP[A-Z]{3,8}\(\S{1,20}\) [\d.]{7,15} [0-9a-f:]{17} ", rb"(?![^\n])"),  # of dnsmasq
+        (rb"(?:connect from |client=|relay=)(?!unknown\[)", rb"\[[\da-f.:]{3,45}\]"),  # of Postfix
+        (rb"helo=<", rb">"),
+        (rb"workstation \[", rb"\]"),  # of Samba
         (rb"'@'", rb"'"),  # an account of MySQL
         (rb"host\t(?<![^\n]host\t)\S{1,256}\t", END),  # rows of needs.txt
         (rb"binds\t\S{1,256}\t", END),

@@ -17,7 +17,7 @@ from collectors.redaction.host_names import HOST_NAME_CHARACTER, hosts_in, hosts
 from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
 from collectors.redaction.settings.keywords import is_in_vocabulary
-from collectors.redaction.user_names import accounts_in
+from collectors.redaction.user_names import accounts_in, mail_addresses_in
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import Match, text_finder
 
@@ -51,6 +51,7 @@ QUALIFIED = lazy_compile(rb"(?<![\w.-])(?P<host>[\w.-]{1,253}?)\.(?P<domain>doma
 PSEUDONYM = lazy_compile(rb"(?<![A-Za-z0-9])host\d+(?![A-Za-z0-9])")
 CERTIFICATE = lazy_compile(rb"(-----BEGIN CERTIFICATE(?: REQUEST)?-----\s?)[A-Za-z0-9+/=\s\\]{1,65536}?(\s?-----END )")
 RESOURCE = lazy_compile(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})["']""")
+URL_ESCAPE = lazy_compile(rb"%[0-9A-F]{2}")
 MIN_HOST_LENGTH = 4  # letters of a host that only a parameter names; shorter ones are parts of the names of agents
 MIN_USER_LENGTH = 3  # letters; shorter ones are part of too many words
 SCANNED_BYTES = 1 << 16  # bytes of a file: a configuration or a status lists the nodes at its beginning
@@ -85,6 +86,11 @@ class Pseudonyms:
         self.resources.update(RESOURCE.findall(text))
         for name in dict.fromkeys(accounts_in(text)):
             self.learn_account(name)
+        for mailbox, domain in dict.fromkeys(mail_addresses_in(text)):
+            if mailbox.lower() not in COMMON:  # info@, support@
+                self._learn_user(mailbox)
+            if is_private(domain):
+                self._learn_other_host(domain)
         for name in dict.fromkeys(_matched_names(HOSTS_ANYWHERE, b"\n" + text)):
             self.learn_host(name)
         for name in dict.fromkeys(hosts_in(text)):
@@ -182,7 +188,7 @@ class Pseudonyms:
             return
         for number, begin, end in self._find(text.lower().decode("latin-1")):
             name, before, after = self._names[number], text[max(0, begin - 1) : begin], text[end : end + 1]
-            if before.isalnum() or after.isalnum():
+            if (before.isalnum() and not URL_ESCAPE.fullmatch(text, max(0, begin - 3), begin)) or after.isalnum():
                 continue
             if pseudonym := self.hosts.get(name) or self.domains.get(name):
                 yield begin, end, pseudonym

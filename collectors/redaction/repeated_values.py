@@ -35,6 +35,7 @@ IDENTIFIER = lazy_compile(
     rb"=(?<=[cdenrsty]=)(?:(?<=\bid=)|(?<=\brsc=)|(?<=\b(?:type|node|host|name)=)|(?<=\b(?:uname|class)=)"
     rb"""|(?<=\bstandby=)|(?<=\bprovider=)|(?<=\boperation=)|(?<=\bdescription=))["']([^"'<>]{1,64})["']"""
 )
+ARCHIVE_SUFFIX = lazy_compile(rb"\.(?:tar(?:\.\w+)?|t[bgx]z|zip)$")
 MIN_KEY_LINE_BYTES = 60  # bytes; the lines of a private key are known one by one
 
 
@@ -79,6 +80,7 @@ class KnownSecrets:
         self.values: dict[bytes, str] = {}  # value -> name
         self.common: set[bytes] = set()  # names of this bundle's nodes and resources, in lower case
         self._limit = MAX_VALUES
+        self._was_full = False
         self.lock = threading.Lock()
         self._lookups: dict[
             tuple[int, int], Lookup
@@ -89,8 +91,14 @@ class KnownSecrets:
         """Whether further values are ignored."""
         return len(self.values) >= self._limit
 
+    @property
+    def has_been_full(self) -> bool:
+        """Whether any value may have been ignored."""
+        return self._was_full or self.is_full
+
     def make_room(self) -> None:
         """Accept as many further values as at the beginning."""
+        self._was_full = self.has_been_full
         self._limit = len(self.values) + MAX_VALUES
 
     def learn(self, value: bytes, name: str) -> None:
@@ -104,6 +112,11 @@ class KnownSecrets:
         """Remember the names of nodes, resources and agents in a CIB: such a word is not masked elsewhere."""
         with self.lock:
             self.common.update(map(bytes.lower, set(IDENTIFIER.findall(text))))
+
+    def learn_bundle_name(self, name: bytes) -> None:
+        """Keep the name of a bundle, which can look like a password among the arguments of its collector."""
+        with self.lock:
+            self.common.update((name.lower(), ARCHIVE_SUFFIX.sub(b"", name.lower())))
 
     def lookup(self) -> Lookup:
         """Return the searches for the currently known values."""

@@ -38,6 +38,14 @@ ACCOUNT_PATTERNS = tuple(
         rb"\n(" + USER + rb"):[x*!]:\d+:",
         rb"\n[-dbcspl][-rwxsStT]{9}[.+]? +\d+ +(" + USER + rb" +" + USER + rb") ",
         rb"\|([\w.-]{1,64}@[\w.-]{1,253})\|",
+        # Logins to services: Dovecot, nslcd, LDAP, JSON, and the Common Log Format.
+        rb"user=<" + ACCOUNT + rb">",
+        rb"(?:imap|pop3|lmtp)\(" + ACCOUNT + rb"\)[<:]",
+        rb"<(?:passwd|shadow|group|group/member|authc|authz|sess_[oc]|pwmod)=\"" + ACCOUNT + rb"\">",
+        rb"uid=" + ACCOUNT + rb"(?=, ?(?i:ou|cn|dc|o)=|\))",
+        rb"(?:sAMAccountName|memberUid)=" + ACCOUNT,
+        rb"\"(?:(?:remote_)?user(?:_?[nN]ame|_?[iI]d)?|login)\\?\": ?\\?\"" + ACCOUNT + rb"\\?\"",
+        rb" - " + ACCOUNT + rb" \[\d\d/[A-Z][a-z]{2}/\d{4}:",
         # Rows of needs.txt; UNKNOWN is what stat(1) calls an ID without a name.
         rb"\n(?:user|account|group|no-group|id)\t\S{1,256}\t" + ACCOUNT,
         rb"\nstatus\t-\t\S{1,4096} (?!UNKNOWN )" + ACCOUNT,
@@ -56,6 +64,20 @@ GROUP = lazy_compile(rb"\d\(([^()]{1,64})\)")
 LOGIN = lazy_compile(
     rb"(?:ssh|scp|sftp|rsync|ssh-copy-id) [^\n@|;]{0,200}?(?<![\w.-])(" + USER + rb"@[A-Za-z][\w.-]{0,252})"
 )
+# Not an instance of a unit, a template of ssh's algorithms, or a file.
+MAIL_DOMAIN = lazy_compile(
+    rb"(?:@|%40)(?!openssh\.com|libssh\.org)((?:[A-Za-z0-9-]{1,63}\.){1,8}"
+    rb"(?!(?:service|socket|target|timer|mount|slice|scope|path|device|conf|log|pid|journal)\b)[A-Za-z]{2,24})(?![\w-]|\.\w)"
+)
+MAILBOX = lazy_compile(rb"(?:%[0-9A-F]{2})?([A-Za-z0-9][\w.+-]*)\Z")
+MAX_MAILBOX_BYTES = 64
+
+
+def mail_addresses_in(text: bytes) -> Iterator[tuple[bytes, bytes]]:
+    """Yield the mailbox and the domain of each mail address, also of one that is encoded for a URL."""
+    for domain in MAIL_DOMAIN.finditer(text):
+        if mailbox := MAILBOX.search(text, max(0, domain.start() - MAX_MAILBOX_BYTES), domain.start()):
+            yield mailbox[1], domain[1]
 
 
 def accounts_in(text: bytes) -> Iterator[bytes]:

@@ -13,8 +13,9 @@ from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ALL_TIMES, Window
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.commands import options
-from ha_report.commands.incomplete_input import exit_with_problems
+from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.page_contents import page_contents_text
 from ha_report.commands.progress import progress_bar
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_atomically
@@ -110,7 +111,8 @@ def write_report(
         ) as (data, problems),
     ):
         chosen = None if choice is None else chosen_incident(data, choice, zone)
-        contents = report_on(data, Mask(data, secrets=redact, pseudonyms=pseudonyms), chosen=chosen, logs=logs)
+        mask = Mask(data, secrets=redact, pseudonyms=pseudonyms)
+        contents = report_on(data, mask, chosen=chosen, logs=logs)
         progress.writing()
         page = reports.write_report(contents, dest, force=force, language=language)
     if not quiet:
@@ -119,6 +121,8 @@ def write_report(
         click.echo("\n".join(state_and_headline(contents.report, options.terminal(language))))
         failures, nodes = len(data.failed_operations), len(data.nodes)
         click.echo(f"Wrote {page}: {count_text(failures, 'failed operation')}, {count_text(nodes, 'node')}.")
+        click.echo(page_contents_text(logs, is_masked=redact))
+    print_problems(mask.warnings)
     if pseudonyms:
         problems += _write_map(pseudonyms, _pseudonym_map_path(dest), quiet=quiet)
     exit_with_problems(problems)

@@ -25,6 +25,7 @@ from ha_report.commands.collect_differences_and_description import write_configu
 from ha_report.commands.collect_job import CollectJob, fresh_job, retry_job
 from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.collect_progress import ProgressDisplay
+from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.interrupts import on_interrupt
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.redact import pseudonym_map_path
@@ -166,6 +167,8 @@ def _gather(options: CollectOptions, job: CollectJob, access: Access) -> Manifes
         folder.mkdir(mode=0o700)
         _fill_bundle(job, gathering, scratch, folder)
         display.end()
+        if redactor:
+            print_problems(redactor.warnings)
         if gathering.stopped:
             click.echo(f"Stopped by Ctrl-C. The files received so far will be in {job.dest}.", err=True)
         if options.anonymize:

@@ -10,6 +10,7 @@ from collectors.archives.pack import BackgroundPacker
 from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.interrupts import on_interrupt, raise_interrupt
 from ha_report.commands.options import terminal
+from ha_report.commands.page_contents import page_contents_text
 from ha_report.errors import PARTIAL, NothingToRead, UserError
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import NoTemporaryDirectory
@@ -89,6 +90,7 @@ def _write_report(options: CollectOptions, folder: Path, dest: Path, manifest: M
         failures = len(data.failed_operations)
         noun = "operation" if failures == 1 else "operations"
         click.echo(f"Wrote {dest / 'index.html'}: {failures} failed {noun}.")
+        click.echo(page_contents_text(options.logs))
 
 
 def _print_verdict(report: Report, manifest: Manifest, language: str) -> None:

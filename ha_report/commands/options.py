@@ -93,10 +93,12 @@ unpack_limit = click.option(
 force = click.option("-Z", "--force", is_flag=True, help="Replace an existing report in DEST.")
 logs = click.option(
     "--logs",
-    type=click.Choice(["none", "incidents", "all"]),
+    type=click.Choice(["none", "incidents", "nearby", "all"]),
     default="incidents",
     show_default=True,
-    help="Which log lines to embed in the page, besides events and quotations. Those around incidents add at most 2 MB.",
+    help="Which log lines to embed in the page, besides events and quotations. "
+    "incidents: those of the cluster and the system, and errors of the affected services. "
+    "nearby: those of every program around the incidents. Both add at most 2 MB.",
 )
 redact = click.option(
     "--redact/--no-redact", default=True, help="Mask passwords, keys and tokens in the output. [default: yes]"

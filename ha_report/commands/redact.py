@@ -1,5 +1,6 @@
 """The command `redact`: writes a copy of a bundle, or of a single file, without secrets."""
 
+import os
 import sys
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -15,6 +16,7 @@ from collectors.redaction.clean_bundle import EARLIER_REPORT, RECORD, BundleClea
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import options
+from ha_report.commands.incomplete_input import print_problems
 from ha_report.errors import PARTIAL, DestinationExists, NothingToRead, UserError
 from ha_report.files.destination import refuse_links, temporary_folder, write_atomically
 from reports.text.control_characters import one_line
@@ -70,6 +72,7 @@ def _write_redacted_copy(cleaner: BundleCleaner, source: Path, out: Path) -> Non
             root = _unpack_bundle(cleaner, source)
         _refuse_empty_or_report(source, root, cleaner.left_out)
         folder = staged / (out.name.removesuffix(suffix))
+        cleaner.redactor.known.learn_bundle_name(os.fsencode(source.name))
         cleaner.clean(root, folder)
         cleaned = folder if root.is_dir() or suffix else _only_file(folder, source, cleaner.left_out)
         try:
@@ -187,6 +190,7 @@ def _print_summary(cleaner: BundleCleaner, out: Path, *, quiet: bool) -> None:
             click.echo(f"Wrote {pseudonym_map_path(out)}: the list of pseudonyms. Do not share it.")
     for line in _left_out_lines(cleaner.left_out):
         click.echo(f"ha-report: {line}", err=True)
+    print_problems(cleaner.redactor.warnings)
     if cleaner.unread:
         click.echo(UNREAD_WARNING, err=True)
     if any(why != EARLIER_REPORT for why in cleaner.left_out.values()):

@@ -14,7 +14,7 @@ from collectors.archives.limits import UnpackLimits
 from ha_report import __version__
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
-from ha_report.commands.incomplete_input import exit_with_problems
+from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.content.summary.build_summary import build_summary
@@ -87,6 +87,7 @@ def show(
     ):
         chosen = None if choice is None else chosen_incident(data, choice, zone)
         diagnosis, mask = diagnosis_of(data, chosen), Mask(data, secrets=redact)
+        print_problems(mask.warnings)
         if trace:
             text = _trace_text(data, diagnosis, mask)
         elif brief or form != "text":

@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from io import BytesIO
 from itertools import groupby
+from pathlib import PurePath
 from typing import TYPE_CHECKING, TypeVar
 
 from collectors.redaction.detect import MASK
@@ -127,6 +128,11 @@ class Mask:
         """Whether secrets are masked."""
         return self._redactor is not None
 
+    @property
+    def warnings(self) -> tuple[str, ...]:
+        """What the user must know about secrets that may remain."""
+        return self._redactor.warnings if self._redactor else ()
+
     def _shorten_paths(self, walker: TextWalker, texts: Texts) -> Texts:
         """Shorten the paths of input files, except in quoted lines and commands, whose paths refer to a node."""
         sources = map(self._shorten_source, walker.texts.get(TextKind.SOURCE, ()))
@@ -182,6 +188,8 @@ def _learn_secrets(redactor: Redactor, data: ClusterData, settings: Collection[t
     messages += [failed.exit_reason for failed in data.failed_operations if failed.exit_reason]
     mask_detected(redactor, [*map(encoded, dict.fromkeys(messages))], whole_lines=False)
     redactor.known.common.update(encoded(name).lower() for name in _names_in(data))
+    for source in data.sources:
+        redactor.known.learn_bundle_name(encoded(PurePath(source).name))
     learn_configurations(redactor, data)
     learn_files(redactor, data.secret_sources)
 

@@ -1,6 +1,6 @@
 """Finds the lines that a page cites, and reads those that lie outside the periods whose lines it holds."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.logs.reader.merged_logs import LogReader
@@ -12,8 +12,11 @@ _MAX_SINGLE_LINES = 200
 _LONGEST_SINGLE_LINE = 1_500  # bytes; so many lines as long as this always fit into the page
 
 
-def cited_places(report: Report) -> list[Source]:
-    """Return the lines that are cited and are not events, those under a headline first."""
+def cited_places(report: Report, logs: Collection[str]) -> list[Source]:
+    """Return the lines that are cited and are not events, those under a headline first.
+
+    The clues of the other findings count only if they are in `logs`, so that they bring no whole files along.
+    """
     places: list[Source] = []
     for verdict in (report.verdict, *(tab.verdict for tab in report.tabs)):
         for labelled in parts_beside_proof(verdict, report):
@@ -21,6 +24,11 @@ def cited_places(report: Report) -> list[Source]:
         places += (Source(line.file, line.line) for line in verdict.evidence)
     places += (row.source for row in report.quoted_rows)
     places += (step.source for step in report.story if step.source)
+    for finding in report.findings_below:
+        if finding.observed:
+            parts = (part for labelled in parts_beside_proof(finding, report) for part in labelled.parts)
+            lines = (line for part in parts for line in part.proof[:1])
+            places += (Source(line.file, line.line) for line in lines if line.file in logs)
     events = report.events
     of_events = {(events.file[number], events.line[number]) for number in events.numbers_at(set(places))}
     return [place for place in dict.fromkeys(places) if place not in of_events]

@@ -1,11 +1,14 @@
 """Gathers the lines and files for a page, within its limit of size."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import filterfalse
 from math import inf
 
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData
 from ha_report.cluster.model.core import InputFile, Source
 from ha_report.files.vendor_traces import is_vendor_trace
+from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.merged_logs import LogReader, log_reader, thorough_log_reader
 from ha_report.logs.reader.message import LogMessage
@@ -15,40 +18,52 @@ from ha_report.page_logs.citations import cited_places, single_lines
 from ha_report.page_logs.nearest import Focus, Surroundings, add_first_signs, covered_periods, read_around
 from ha_report.page_logs.packed_files import masked_files, packed_files, undated_logs, wanted_files
 from ha_report.page_logs.packed_messages import Packed, packed_messages
+from ha_report.page_logs.scope import LineScope
 from ha_report.times import microseconds
 from reports.content.report_data import Report
-from reports.html.embedded_logs import PageLogs
+from reports.html.embedded_logs import PageLogs, UnrelatedLines
 
 MAX_BYTES = 2_000_000  # that lines and files add to a page by default; files get at most half
+_MAX_PROGRAMS = 20  # whose lines are counted by name
 
 
-def logs_around_incidents(data: ClusterData, report: Report, mask: Mask) -> PageLogs:
-    """Return the lines nearest to the incidents of a report, which is not masked yet, and the files that matter."""
+def logs_around_incidents(data: ClusterData, report: Report, mask: Mask, scope: LineScope | None) -> PageLogs:
+    """Return the lines nearest to the incidents of a report, which is not masked yet, and the files that matter.
+
+    Lines outside `scope` are only counted, unless the report cites them.
+    """
     reader, names = log_reader(data), _names_in_report(data, mask)
-    places = cited_places(report)
+    places = cited_places(report, reader.logs)
     wanted = wanted_files(report, places, _other_files(data, reader))
-    surroundings = read_around(reader, _focuses(data, report), data.asked)
+    surroundings = read_around(reader, _focuses(data, report), data.asked, scope)
     usual = _usual_messages(data, report)
-    add_first_signs(reader, surroundings, usual)
-    fitting = masked_files(data, wanted, mask, names, most_bytes=MAX_BYTES, with_traces=False)
-    fitting += undated_logs(data, reader, mask, names)
+    add_first_signs(reader, surroundings, usual, scope)
+    cited = set(places)
+    keeps = (lambda line: line[:2] in cited or scope.holds_line(line)) if scope else None
+    fitting = masked_files(data, wanted, mask, names, most_bytes=MAX_BYTES, with_traces=False, keeps=keeps)
+    fitting += undated_logs(data, reader, mask, names, keeps)
     while (files := packed_files(fitting)).size > MAX_BYTES // 2:
         fitting.pop()
-    room = MAX_BYTES - files.size
-    while (
-        lines := packed_messages(data, reader, _in_order(reader, surroundings, places), mask, names, usual=usual)
-    ).size > room:
+    while True:
+        messages = _in_order(reader, surroundings, places, scope)
+        lines = packed_messages(data, reader, messages, mask, names, usual=usual)
+        if lines.size <= MAX_BYTES - files.size:
+            break
         for around in surroundings:
             around.drop_farthest()
+    periods = _periods(data, surroundings)
+    inside = [each.source for each in messages if any(begin <= each.time_us <= end for begin, end in periods)]
     traces = [names[name] for name in reader.logs if is_vendor_trace(name)]
     return PageLogs(
         blocks=(*lines.blocks, *files.blocks),
         lines=_lines_in(lines, files),
-        periods=_periods(data, surroundings),
+        periods=periods,
         is_masked=mask.hides_secrets,
         has_all_times=False,
         is_cut=not all(around.is_whole for around in surroundings),
         left_out=(*_missing_files(wanted, files, names), *mask(_incomplete_logs(reader, files, names)), *traces),
+        in_periods={(names[file], line) for file, line in in_original_lines(inside, data.line_maps)},
+        unrelated=_unrelated_lines(surroundings, scope, mask) if scope else None,
     )
 
 
@@ -56,7 +71,7 @@ def all_logs(data: ClusterData, report: Report, mask: Mask) -> PageLogs:
     """Return every line of the logs, and every file that is cited or was understood."""
     reader, names = thorough_log_reader(data), _names_in_report(data, mask)
     others = _other_files(data, reader)
-    cited = {entry.path for entry in wanted_files(report, cited_places(report), others)}
+    cited = {entry.path for entry in wanted_files(report, cited_places(report, reader.logs), others)}
     wanted = [entry for entry in others if entry.format or entry.path in cited]
     messages = list(reader.messages(data.asked))
     whole_files = masked_files(data, wanted, mask, names, most_bytes=inf, with_traces=True)
@@ -106,10 +121,28 @@ def _periods(data: ClusterData, surroundings: Sequence[Surroundings]) -> tuple[t
     return tuple((max(begin, min(times)), min(end, max(times))) for begin, end in covered_periods(surroundings))
 
 
-def _in_order(reader: LogReader, surroundings: Sequence[Surroundings], cited: Sequence[Source]) -> list[LogMessage]:
+def _in_order(
+    reader: LogReader, surroundings: Sequence[Surroundings], cited: Sequence[Source], scope: LineScope | None
+) -> list[LogMessage]:
     messages = [message for around in surroundings for message in (*around.messages, *around.first_signs)]
+    if scope:
+        messages = [*filter(scope.holds, messages)]
     messages += list(single_lines(reader, cited, messages))
     return sorted(messages, key=lambda message: (message.time_us, message.lines[0]))
+
+
+def _unrelated_lines(surroundings: Sequence[Surroundings], scope: LineScope, mask: Mask) -> UnrelatedLines:
+    counts: Counter[str] = Counter()
+    for around in surroundings:
+        counts.update(around.unrelated)
+        for message in filterfalse(scope.holds, around.messages):
+            counts[message.program or "?"] += len(message.lines) + len(message.twins)
+    return UnrelatedLines(
+        by_program=mask(counts.most_common(_MAX_PROGRAMS)),
+        total=counts.total(),
+        begin_us=surroundings[0].begin_us,
+        end_us=surroundings[-1].end_us,
+    )
 
 
 def _missing_files(wanted: Sequence[InputFile], files: Packed, names: Mapping[str, str]) -> list[str]:

@@ -1,6 +1,6 @@
 """Reads the messages around some moments, the nearest first, so that reading can stop at any point."""
 
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Iterable, Iterator, Sequence
 from heapq import merge
 from itertools import islice, pairwise
@@ -9,14 +9,17 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTLED, TROUBLE_ONSET
 from ha_report.files.vendor_traces import is_vendor_trace
+from ha_report.logs.reader.log_text import LineFilter
 from ha_report.logs.reader.merged_logs import LogReader
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.routine import UsualMessages, varied_lines
+from ha_report.page_logs.scope import LineScope
 from ha_report.times import SECOND
 
 MAX_MESSAGES = 5_000  # parsing them must stay a small part of the time for a report
 MAX_CHARACTERS = 4_000_000
 _MAX_PARSED_LINES = 30_000  # the reader parses all lines of a second before it yields one, and a log may be flooded
+_MAX_COUNTED_LINES, _LEAST_SHARE = 60_000, 2_000  # of unrelated programs: in all, and on one side of a focus
 # Beyond those, for unusual messages: lines that are skimmed, messages that are parsed, and repeats of each.
 _MAX_SKIMMED_LINES, _MAX_FIRST_SIGNS, _REPEATS = 30_000, 2_000, 3
 
@@ -39,6 +42,7 @@ class Surroundings:
         self.is_told = focus.is_told
         self.messages: list[LogMessage] = []  # the nearest first
         self.first_signs: list[LogMessage] = []  # unusual ones from before those
+        self.unrelated: Counter[str] = Counter()  # lines that were passed over, by program
         self.is_whole = False
 
     def distance(self, message: LogMessage) -> int:
@@ -71,31 +75,47 @@ class Surroundings:
 class _BoundedReader:
     """Stops parsing after a number of lines, however many periods they are from.  Reads no vendor's trace."""
 
-    def __init__(self, reader: LogReader) -> None:
+    def __init__(self, reader: LogReader, scope: LineScope | None, focus_count: int) -> None:
         self._reader = reader
+        self._scope = scope
+        self._most_counted = max(_MAX_COUNTED_LINES // (2 * focus_count), _LEAST_SHARE)
         self._files = _logs_without_traces(reader)
         self.lines_left = _MAX_PARSED_LINES
 
-    def _count(self, _line: str) -> bool:
-        self.lines_left -= 1
-        return self.lines_left > 0
+    def _messages(self, around: Surroundings, period: Window, *, backwards: bool) -> Iterator[LogMessage]:
+        counted = 0
 
-    def _messages(self, period: Window, *, backwards: bool) -> Iterator[LogMessage]:
+        def is_wanted(line: str) -> bool:
+            nonlocal counted
+            # In a flood, further lines are parsed like any other, so that the usual limits end the reading.
+            if self._scope and counted < self._most_counted and (program := self._scope.unrelated_program(line)):
+                counted += 1
+                around.unrelated[program] += 1
+                return False
+            self.lines_left -= 1
+            return self.lines_left > 0
+
         if self.lines_left > 0 and not period.is_reversed:
             messages = self._reader.messages(
-                period, files=self._files, wanted=self._count, backwards=backwards, most_lines=4 * _MAX_PARSED_LINES
+                period, files=self._files, wanted=is_wanted, backwards=backwards, most_lines=4 * _MAX_PARSED_LINES
             )
             yield from (message for message in messages if not is_vendor_trace(message.origin))
 
     def outwards(self, around: Surroundings) -> Iterator[LogMessage]:
-        later = self._messages(Window(around.centre_us, around.end_us), backwards=False)
-        earlier = self._messages(Window(around.begin_us, around.centre_us - 1), backwards=True)
+        later = self._messages(around, Window(around.centre_us, around.end_us), backwards=False)
+        earlier = self._messages(around, Window(around.begin_us, around.centre_us - 1), backwards=True)
         return iter(merge(later, earlier, key=around.distance))
 
 
-def read_around(reader: LogReader, focuses: Iterable[Focus], asked: Window) -> list[Surroundings]:
-    """Return the surroundings in order of time.  They take turns, and that of the headline gets half of the room."""
-    surroundings, bounded = _without_overlaps(focuses), _BoundedReader(reader)
+def read_around(
+    reader: LogReader, focuses: Iterable[Focus], asked: Window, scope: LineScope | None
+) -> list[Surroundings]:
+    """Return the surroundings in order of time.  They take turns, and that of the headline gets half of the room.
+
+    Most lines outside `scope` are only counted.
+    """
+    surroundings = _without_overlaps(focuses)
+    bounded = _BoundedReader(reader, scope, max(len(surroundings), 1))
     for around in surroundings:
         around.keep_within(asked)
     told_first = sorted(surroundings, key=lambda around: (not around.is_told, -around.centre_us))
@@ -114,7 +134,9 @@ def read_around(reader: LogReader, focuses: Iterable[Focus], asked: Window) -> l
     return surroundings
 
 
-def add_first_signs(reader: LogReader, surroundings: Sequence[Surroundings], usual: UsualMessages) -> None:
+def add_first_signs(
+    reader: LogReader, surroundings: Sequence[Surroundings], usual: UsualMessages, scope: LineScope | None
+) -> None:
     """Add the unusual messages from before those that fit: the lines of a recovery must not crowd out its cause."""
     cut = [around for around in surroundings if not around.is_whole]
     for around in cut:
@@ -125,7 +147,7 @@ def add_first_signs(reader: LogReader, surroundings: Sequence[Surroundings], usu
         messages = reader.messages(
             period,
             files=_logs_without_traces(reader),
-            wanted=varied_lines(_REPEATS),
+            wanted=_varied_lines_in(scope),
             backwards=True,
             most_lines=_MAX_SKIMMED_LINES // len(cut),
         )
@@ -133,6 +155,11 @@ def add_first_signs(reader: LogReader, surroundings: Sequence[Surroundings], usu
         for message in islice(messages, _MAX_FIRST_SIGNS // len(cut)):
             if not (message.source in known or usual.is_routine(message) or is_vendor_trace(message.origin)):
                 around.first_signs.append(message)
+
+
+def _varied_lines_in(scope: LineScope | None) -> LineFilter:
+    is_varied = varied_lines(_REPEATS)
+    return lambda line: is_varied(line) and not (scope and scope.unrelated_program(line))
 
 
 def _logs_without_traces(reader: LogReader) -> list[str]:

@@ -1,7 +1,9 @@
 """Chooses, masks and packs the files that open in the page: those that are cited, the status and the configuration."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from itertools import compress
+from math import inf
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
@@ -10,6 +12,7 @@ from ha_report.cluster.model.core import Evidence, InputFile, Source
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.vendor_traces import is_vendor_trace
+from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import LogReader
 from ha_report.masking.mask import Mask
@@ -17,6 +20,7 @@ from ha_report.page_logs.packed_messages import Packed
 from reports.content.report_data import Report
 from reports.html.embedded_data import data_block
 
+LineTest = Callable[[Evidence], bool]  # sees a line unmasked, numbered as reports cite it
 MAX_FILE_BYTES = 1_000_000
 _PATH_IN_HEADING = lazy_compile(r"(?:#|==>) (/\S+)")
 _STATUS_AND_CONFIGURATION = ("crm_mon", "pcs", "crm-configure", "cib", "corosync.conf", "ha.cf")  # formats
@@ -63,8 +67,9 @@ def masked_files(
     *,
     most_bytes: float,
     with_traces: bool,
+    keeps: LineTest | None = None,
 ) -> list[PageFile]:
-    """Return those of the files that fit into `most_bytes`."""
+    """Return those of the files that fit into `most_bytes`, with all lines or those that `keeps` accepts."""
     files = []
     for entry, node in zip(entries, mask([entry.node for entry in entries]), strict=True):
         text = _text_of(data, entry, int(min(most_bytes, MAX_FILE_BYTES)))
@@ -76,23 +81,37 @@ def masked_files(
         numbers = None
         if line_map := data.line_maps.get(entry.path):
             numbers = [*map(line_map.original, range(1, len(lines) + 1))]
-        files.append(PageFile(name=names[entry.path], node=node, lines=lines, numbers=numbers))
+        file = PageFile(name=names[entry.path], node=node, lines=lines, numbers=numbers)
+        files.append(_with_kept_lines(file, entry.path, text, keeps) if keeps else file)
     return files
 
 
-def undated_logs(data: ClusterData, reader: LogReader, mask: Mask, names: Mapping[str, str]) -> list[PageFile]:
+def _with_kept_lines(file: PageFile, path: str, unmasked: bytes, keeps: LineTest) -> PageFile:
+    numbers = file.numbers or range(1, len(file.lines) + 1)
+    texts = unmasked.decode("utf-8", "replace").split("\n")
+    kept = [keeps(Evidence(path, number, text)) for number, text in zip(numbers, texts, strict=False)]
+    if all(kept):
+        return file
+    return file._replace(lines=[*compress(file.lines, kept)], numbers=[*compress(numbers, kept)])
+
+
+def undated_logs(
+    data: ClusterData, reader: LogReader, mask: Mask, names: Mapping[str, str], keeps: LineTest | None = None
+) -> list[PageFile]:
     """Return the logs of services that have no times, and so no place among the merged lines.  Vendors' traces stay out."""
-    wanted: dict[str, list[int]] = {}
+    wanted: set[Evidence] = set()
     for part in reader.undated_parts():
         if part.file.endswith(SERVICE_LOGS_FILE) and not is_vendor_trace(part.origin):
-            wanted.setdefault(part.file, []).extend(part.numbers)
-    files = []
-    for entry in (entry for entry in data.inputs if entry.path in wanted):
-        for file in masked_files(data, [entry], mask, names, most_bytes=MAX_FILE_BYTES, with_traces=True):
-            all_lines = file.numbered_lines
-            lines = [all_lines[number - 1] for number in wanted[entry.path] if number <= len(all_lines)]
-            files.append(file._replace(lines=[line.text for line in lines], numbers=[line.line for line in lines]))
-    return files
+            file = reader.logs[part.file].open().file
+            numbered = [Evidence(part.file, number, file.line(number)) for number in part.numbers]
+            heading, *lines = in_original_lines(numbered, data.line_maps)
+            if kept := [line for line in lines if keeps is None or keeps(line)]:
+                wanted.update((heading, *kept))
+    places, paths = {line[:2] for line in wanted}, {line.file for line in wanted}
+    entries = [entry for entry in data.inputs if entry.path in paths]
+    return masked_files(
+        data, entries, mask, names, most_bytes=inf, with_traces=True, keeps=lambda line: line[:2] in places
+    )
 
 
 def _has_trace(path: str, text: bytes) -> bool:

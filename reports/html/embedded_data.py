@@ -7,7 +7,7 @@ megabytes, and a filter compares small numbers.
 import base64
 import gzip
 import json
-from collections.abc import Hashable, Iterable, Sequence
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from markupsafe import Markup
@@ -15,7 +15,8 @@ from markupsafe import Markup
 from ha_report.cluster.model.core import Source
 from reports.content.duplicate_events import most_severe_row
 from reports.content.report_data import Report
-from reports.exports.report_json import encoded_fields
+from reports.exports.report_json import as_json, encoded_fields, finding_entry
+from reports.html.findable_findings import findable_findings
 from reports.text.control_characters import encodable
 
 MAX_UNCOMPRESSED_LENGTH = (
@@ -47,9 +48,13 @@ def _json_block(name: str, text: str) -> DataBlock:
     return DataBlock(name, COMPRESSED, Markup(compressed))  # noqa: S704 -- letters, digits, "+", "/" and "="
 
 
-def report_blocks(report: Report, json_fields: dict[str, str] | None = None) -> list[DataBlock]:
-    """Return what the scripts read: the events, and the rest of report.json."""
-    members = (f'"{key}":{text}' for key, text in (json_fields or encoded_fields(report)).items())
+def report_blocks(
+    report: Report, json_fields: dict[str, str] | None = None, embedded: Mapping[str, Collection[int]] | None = None
+) -> list[DataBlock]:
+    """Return what the scripts read: the events, and the rest of report.json without the lines that the page lacks."""
+    findings = findable_findings(report, embedded or {})
+    fields = (json_fields or encoded_fields(report)) | {"findings": encodable(as_json([*map(finding_entry, findings)]))}
+    members = (f'"{key}":{text}' for key, text in fields.items())
     return [
         data_block("events-data", event_columns(report)),
         _json_block("report-data", "{" + ",".join(members) + "}"),

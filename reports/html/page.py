@@ -84,7 +84,10 @@ def render(
     """Return the text of index.html.  It embeds report.md and the fields of report.json, which are built here unless given."""
     if as_markdown is None:
         as_markdown = ticket.render(report, language)
-    blocks = [*report_blocks(report, json_fields), data_block("colours", node_colours(report))]
+    blocks = [
+        *report_blocks(report, json_fields, logs.lines if logs else None),
+        data_block("colours", node_colours(report)),
+    ]
     if logs:
         blocks += logs.blocks
     report = report.in_local_time

@@ -14,9 +14,16 @@ from collectors.redaction.patterns.model import (
     option_pattern,
 )
 
+BR_TOOLS = (b"brbackup", b"brarchive", b"brconnect", b"brrestore", b"brrecover", b"brspace", b"brtools")
+
 COMMANDS = (
     SecretPattern("password", (b"connect to ", b"CONNECT TO "), rb"(?i:connect to) \S{1,80} (?i:user) \S{1,80} (?i:using) ['\"]?(?P<a>[^\s'\"]{1,400})", "db2 connect to HA user db2inst1 using «Kx7.pQ2»"),
     SecretPattern("password", (b"sqlplus ", b"rman target ", b"expdp ", b"impdp ", b"dgmgrl "), rb"(?:sqlplus|rman target|expdp|impdp|dgmgrl)(?: -\w{1,8}){0,4} [\"']?[\w$#]{1,80}/(?P<a>[^\s@\"']{1,200})", "sqlplus -s sys/«Kx7.pQ2»@ORCL as sysdba"),
+    SecretPattern("password", (b"connect ", b"CONNECT ", b"conn ", b"CONN "), rb"""(?:(?<=SQL> )|(?<=MAN> )|(?<=GRL> )|(?<=^)|(?<=["'])|(?=[^\n]{1,300}(?:@\w|(?i: as sys))))(?i:conn(?:ect)?(?: target| catalog| auxiliary)?) [A-Za-z][\w$#]{0,80}/"?(?P<a>[^\s@"';/]{1,200})(?![^\s@"';])""", "SQL> connect monitor/«Kx7.pQ2»", (b"/",)),
+    SecretPattern("password", BR_TOOLS, rb"br" + REST_OF_COMMAND + rb""" -u(?:ser)? ["']?[\w$#]{1,80}/(?P<a>[^\s@"']{1,200})""", "brarchive -c -u system/«Kx7.pQ2» -sd", (b" -u",)),
+    option_pattern("password", (b"sapgenpse",), (b"-x",), SEPARATE, "sapgenpse get_my_name -p SAPSSLS.pse -x «Kx7.pQ2»"),
+    option_pattern("password", (b"sapgenpse",), (b"-z",), SEPARATE, "sapgenpse import_p12 -p SAPSSLS.pse -z «Kx7.pQ2» ha.p12"),
+    SecretPattern("password", (b"/H/",), rb"""/H/[\w.:-]{1,253}(?:/S/\w{1,40})?/[WP]/(?P<a>[^\s/"']{1,200})""", "niping -c -H /H/10.0.0.1/W/«Kx7.pQ2»/H/erp"),
     SecretPattern("password", (b"set password ",), rb"set password \d+ ['\"]?(?P<a>[^\s'\"]{1,200})", "ipmitool user set password 2 «Kx7.pQ2»"),
     SecretPattern("password", (b"cibsecret ",), rb"cibsecret (?:-C )?set \S{1,200} \S{1,200} " + ARG, "cibsecret set fence1 passwd «Kx7.pQ2»"),
     SecretPattern("password", (b"resource secret ",), rb"resource secret \S{1,200} set \S{1,200} " + ARG, "crm resource secret fence1 set login «Kx7.pQ2»"),

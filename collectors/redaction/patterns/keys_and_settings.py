@@ -3,6 +3,7 @@ r"""Patterns for secrets in keys, requests and service configurations, and the l
 Sources: RFC 7468 (PEM), RFC 3986 3.2.1, RFC 7617, RFC 6750, crypt(5), and the manuals of the services that are named.
 """
 
+from collectors.redaction.patterns.audited_commands import AUDITED_COMMANDS
 from collectors.redaction.patterns.cloud_tokens import TOKENS
 from collectors.redaction.patterns.command_arguments import COMMANDS
 from collectors.redaction.patterns.command_lines import COMMAND_LINES
@@ -20,6 +21,7 @@ FIELD = rb"(?:[^:\s\\]|\\.){1,80}"  # of pgpass
 SECRET_PATTERNS = (
     *TOKENS,
     *COMMANDS,
+    *AUDITED_COMMANDS,
     *SERVICES,
     *COMMAND_LINES,
     *RESOURCE_ARGUMENTS,

@@ -23,6 +23,7 @@ _MULTILINE_OPENER = lazy_compile(
 _CLOSING_BRACKETS = {"[": "]", "(": ")"}
 _BLOCK_SCALAR = lazy_compile(r"[:-]\s{1,8}(?P<sign>[|>][+\d-]{0,2})\s*$")
 _HAS_NAME = lazy_compile(r"""\s*(?:- )?(?:["']?[\w.-]{1,100}["']?\s*(?:=\s*[^=\s]|:(?:\s|$))|[<\[\]})])""")
+_INVISIBLE_MARK = lazy_compile(r"<U\+[0-9A-F]{4}>")  # how a parsed line shows, say, a carriage return
 _MAX_LENGTH = 16384  # longer lines are masked whole
 
 
@@ -40,6 +41,7 @@ class FileValues:
 
     def read(self, line: str) -> list[PrivateSpan]:
         """Return the possibly private spans of the next line."""
+        line = _INVISIBLE_MARK.sub(lambda mark: " " * len(mark[0]), line)
         if not line.strip() or _COLLECTOR_COMMENT.fullmatch(line):
             return []
         if self._terminator:

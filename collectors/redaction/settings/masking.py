@@ -26,8 +26,10 @@ _NAME_PATTERN_BY_FILE = {
 }
 _WORD = lazy_compile(rb"""[^\s"',;=:@/]{8,}""")
 _RANDOM = lazy_compile(rb"(?=.*\d)(?=.*[A-Za-z])[A-Za-z0-9+/]{20,}={0,2}")
-# The default name of crm_report's bundle.  Its own commands have it as an argument, in the process lists that it collects.
-_BUNDLE_NAME = lazy_compile(rb"pcmk-[A-Z][a-z]{2}-\d\d-[A-Z][a-z]{2}-\d{4}")
+# The default names of bundles.  Their collectors have them as arguments, in the process lists that they collect.
+_BUNDLE_NAME = lazy_compile(
+    rb"(?:pcmk|hb_report|crm_report|report)-[A-Z][a-z]{2}-\d\d-[A-Z][a-z]{2}-\d{4}(?:\.tar[.\w]{0,4})?"
+)
 _RUN_LETTERS = 4
 
 

@@ -7,10 +7,12 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
+from ha_report.translation import Phrase, with_words
 from reports.content.report_data import PostmortemBlock
 
 _SYSTEM_ACCOUNTS = {"root", "hacluster"}  # programs use them, too
+_SUDO_RECORD = lazy_compile(r"\S : (?:[^;]{1,80} ; )?(?:HOST|TTY|PWD|USER)=|pam_\w+\(sudo(?:-i)?:")
+_SUDO_PROGRAM = lazy_compile(r"; COMMAND=(?:\S*/)?([^\s/…]+)(?!\S| …)")
 _SOURCE_LOCATION = lazy_compile(r"^[\w./-]{1,200}\.c:\d+: (?:error:[0-9A-F]{8}:)?")
 
 
@@ -21,10 +23,24 @@ def without_user_names(data: ClusterData, blocks: Iterable[PostmortemBlock]) -> 
     accounts -= _SYSTEM_ACCOUNTS
     return tuple(
         block._replace(
-            rows=tuple(tuple(_replace_user_names(cell, accounts, is_first=True) for cell in row) for row in block.rows)
+            rows=tuple(
+                tuple(
+                    _replace_user_names(with_words(cell, _without_sudo_line), accounts, is_first=True) for cell in row
+                )
+                for row in block.rows
+            )
         )
         for block in blocks
     )
+
+
+def _without_sudo_line(text: str) -> str:
+    """Describe a line of sudo instead of quoting it: it names a person, and often their home directory."""
+    if not _SUDO_RECORD.search(text):
+        return text
+    if program := _SUDO_PROGRAM.search(text):
+        return Phrase("[a request to run {program}]", program=program[1])
+    return Phrase("[a use of sudo]")
 
 
 def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool) -> str:

@@ -6,7 +6,8 @@
   const element = (id) => document.getElementById(id);
   const PARTIAL = 3; // exit status
   const VIEWS = {
-    report: { command: ["analyze", "--output=/output"], stage: "opening" },
+    // On the screen, the report has the lines of every program. The page that is saved does not.
+    report: { command: ["analyze", "--output=/output"], onScreen: ["--logs=nearby"], stage: "opening" },
     audit: { command: ["audit", "--output=/output/index.html"], stage: "auditing" },
   };
   const TEXT_OF_ERROR = {
@@ -64,7 +65,7 @@
     document.querySelectorAll(".with-input").forEach((control) => (control.hidden = !input));
     Object.keys(VIEWS).forEach((name) => element(name).setAttribute("aria-pressed", name === view));
     element("incident-choice").hidden = view !== "report" || element("incident").length === 1;
-    element("save-page").disabled = !shown;
+    element("save-page").disabled = !shown || isRunning;
     element("save-postmortem").disabled = !shown?.has("postmortem.md");
     element("save-copy").disabled = isRunning;
   }
@@ -109,7 +110,7 @@
     element("message").hidden = true;
   }
 
-  function commandOfView() {
+  function commandOfView(further = []) {
     const options = [`--lang=${element("language").value}`, `--unpack-limit=${settings.limitGB}`];
     if (element("timezone").value) {
       options.push(`--timezone=${element("timezone").value}`);
@@ -117,7 +118,7 @@
     if (view === "report" && element("incident").value) {
       options.push(`--incident=${element("incident").value}`);
     }
-    return [...VIEWS[view].command, ...options, "--", ...input.sources];
+    return [...VIEWS[view].command, ...options, ...further, "--", ...input.sources];
   }
 
   async function showView() {
@@ -125,7 +126,7 @@
       return;
     }
     clearResult();
-    const command = commandOfView();
+    const command = commandOfView(VIEWS[view].onScreen);
     const known = results.get(view);
     const result = known?.command === command.join() ? known : await run(command, VIEWS[view].stage);
     if (!result) {
@@ -180,6 +181,17 @@
   function save(blob, ending) {
     const stem = input.names[0].replace(/(\.(tar|gz|bz2|xz|zst|tgz|tbz|txz|zip|txt|log))+$/, "");
     haReport.save(blob, `${stem}-${ending}`);
+  }
+
+  async function savePage() {
+    const { onScreen, stage } = VIEWS[view];
+    const result = onScreen ? await run(commandOfView(), stage) : results.get(view);
+    if (result) {
+      showProblems(result);
+    }
+    if (result?.files.has("index.html")) {
+      save(result.files.get("index.html"), `${view}.html`);
+    }
   }
 
   async function saveRedactedCopy() {
@@ -237,7 +249,7 @@
     haReport.translate(element("language").value);
     showView();
   });
-  on("save-page", "click", () => save(shown.get("index.html"), `${view}.html`));
+  on("save-page", "click", savePage);
   on("save-postmortem", "click", () => save(shown.get("postmortem.md"), "postmortem.md"));
   on("save-copy", "click", saveRedactedCopy);
   on("close", "click", () => {

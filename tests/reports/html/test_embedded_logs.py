@@ -1,4 +1,4 @@
-"""Which lines and files a page holds, and that they are masked."""
+"""Which lines and files a page with the lines of every program holds, and that they are masked."""
 
 import base64
 import hashlib
@@ -18,7 +18,17 @@ KEY = "MIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSjAgEAAoIBAQC7VJTUt9Us8cKj"
 
 class Page:
     def __init__(self, folder, files, *options):
-        run("analyze", write_bundle(folder, files), "-Z", "-o", folder / "report", "--timezone", "UTC", *options)
+        run(
+            "analyze",
+            write_bundle(folder, files),
+            "-Z",
+            "-o",
+            folder / "report",
+            "--timezone",
+            "UTC",
+            "--logs=nearby",
+            *options,
+        )
         self.html = (folder / "report" / "index.html").read_text()
         blocks = data_of(self.html)
         self.everything = self.html + json.dumps(blocks)
