@@ -22,8 +22,8 @@ from collectors.redaction.repeated_values import KnownSecrets, find_known
 from collectors.redaction.settings.masking import SERVICE_SETTING, SettingsMask, passwords_in
 from collectors.redaction.settings.quoted_lines import MAX_LINES
 from collectors.redaction.settings.sections import has_configuration
+from ha_report.files.masked_values import TOO_MANY_SECRETS
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.translation import Phrase
 
 BLOCK = 1 << 21
 OVERLAP_BYTES = 1 << 16  # bytes searched again with the next block, as a secret may continue there
@@ -59,11 +59,7 @@ class Redactor:
     def warnings(self) -> tuple[str, ...]:
         """A sentence for the user, if a limit has ended the learning."""
         if self.known.has_been_full or len(self.excerpts) >= MAX_EXCERPTS or len(self.settings.lines) >= MAX_LINES:
-            return (
-                Phrase(
-                    "The files contain too many secrets to remember. Some may be unmasked where nothing labels them."
-                ),
-            )
+            return (TOO_MANY_SECRETS,)
         return ()
 
     def first_pass(self, name: str, read: Read, counts: Counter[str]) -> Iterator[bytes]:

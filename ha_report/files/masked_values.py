@@ -9,7 +9,11 @@ the run.
 from collections.abc import Iterable
 
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.translation import Phrase
 
+TOO_MANY_SECRETS = Phrase(
+    "The files contain too many secrets to remember. Some may be unmasked where nothing labels them."
+)
 MASKED = lazy_compile(r"\*{6}(?:~(?P<run>[a-z]{4})?\d{1,9})?")
 
 

@@ -35,7 +35,8 @@ class LineScope:
         self._voices = [voice_of_resource(data, resource) for resource in sorted(concerned)]
         names = {resource.id for resource in configured_resources(data)} | {each.id for each in data.resources}
         self._resources = concerned | {base_name(name) for name in names.union(report.events.resource) if name}
-        self._agents = {agent.rpartition(":")[2] for name in self._resources if (agent := agent_of(data, name))}
+        agents = filter(None, (agent_of(data, name) for name in self._resources))
+        self._agents = {agent.rpartition(":")[2] for agent in agents if agent.startswith(("ocf", "heartbeat"))}
 
     def holds(self, message: LogMessage) -> bool:
         """Say whether a page may hold a message that its report does not quote."""

@@ -62,7 +62,7 @@ def test_a_search_finds_routine_lines_and_leads_to_their_context(browser, addres
 
 
 def test_a_search_finds_the_header_of_a_line_and_the_lines_of_files(browser, tmp_path):
-    run("analyze", write_bundle(tmp_path, WITH_UNDATED_LOG), "-o", tmp_path / "page")
+    run("analyze", write_bundle(tmp_path, WITH_UNDATED_LOG), "-o", tmp_path / "page", "--logs=nearby")
     address = (tmp_path / "page" / "index.html").as_uri()
     opened(browser, f"{address}#q=billing[9]:")
     [result] = until(browser, lambda: lines(browser))
@@ -154,7 +154,7 @@ def test_hostile_text_in_lines_and_files_stays_text(browser, tmp_path):
         "node01/syslog": line(-300, hostile) + FAILURE,
         "node01/corosync.conf": f"totem {{\n  version: 2\n}}\n# {hostile}\n",
     }
-    run("analyze", write_bundle(tmp_path, files), "-o", tmp_path / "page")
+    run("analyze", write_bundle(tmp_path, files), "-o", tmp_path / "page", "--logs=nearby")
     address, shown = (tmp_path / "page" / "index.html").as_uri(), hostile.replace("\u202e", "\\u202e")
     opened(browser, f"{address}#q=onerror")
     press(browser, "/", Keys.ENTER)

@@ -130,6 +130,15 @@ def test_the_sample_has_working_links_files_to_save_and_an_audit(page):
     assert not page["save-postmortem"].is_enabled()
 
 
+def test_the_screen_has_the_lines_of_every_program_and_the_saved_page_does_not(page, tmp_path):
+    page.drop(written(tmp_path / "messages", RED + "May  4 10:00:20 red billing[7]: charged Erika\n"))
+    with page.in_frame():
+        assert "Erika" in page.browser.page_source
+    saved = page.saved("#save-page", "messages-report.html").read_text()
+    assert "Erika" not in saved
+    assert "billing (1)" in saved
+
+
 def test_an_incident_can_be_chosen(page, tmp_path):
     first = RED + RED.replace("10:00:00", "10:00:09").replace("error", "ok")
     second = BLUE.replace("May  4", "May  6").replace("proxy", "mail")

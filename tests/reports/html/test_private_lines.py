@@ -61,7 +61,7 @@ def test_business_data_is_in_the_page_only_where_the_report_quotes_it(bundle, op
     _, page = analyze(bundle, *options)
     quoted = planted_in("".join(re.findall(r'(?s)<dl class="parts">.*?</dl>', page)))
     assert planted_in(page) == quoted
-    assert len(quoted) <= 4
+    assert quoted < {f"CustomerB{letter}" for letter in "ABCDEFGHIJ"}  # some of those just before the failure
 
 
 def test_other_lines_are_counted_and_the_printed_command_shows_them(bundle):
