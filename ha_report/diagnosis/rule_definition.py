@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice import watch
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY, Confidence
 from ha_report.results.finding import Basis, Claim, Depth, Finding, Topic
 
 
@@ -32,7 +32,7 @@ class Rule(NamedTuple):
         found = self.find(data, findings) if self.after_others or self.last_resort else self.find(data)
         for finding in found:
             claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
-            claim = claim._replace(basis=basis_of(claim, finding.confidence))
+            claim = claim._replace(basis=_basis_of(claim, finding.confidence))
             # By default, a repair is verified by checking the cluster's status.
             is_repair = finding.remedy and self.depth is not Depth.ADVICE and not self.after_others
             verify = finding.verify
@@ -53,12 +53,12 @@ def with_shown_confidence(finding: Finding) -> Finding:
     return finding
 
 
-def basis_of(claim: Claim, confidence: Confidence) -> Basis:
-    """Return the basis of a claim.  Unless an investigation has set it, it follows from the rule's confidence."""
+def _basis_of(claim: Claim, confidence: Confidence) -> Basis:
+    """Return the basis of a claim.  Only a decision, or a rule that names it, makes it confirmed."""
     if claim.basis:
         return claim.basis
     if claim.depth is Depth.QUOTATION:
         return Basis.QUOTED
     if claim.is_cause_unknown or confidence == CAUSE_UNKNOWN:
         return Basis.NONE
-    return Basis.CONFIRMED if confidence == CERTAIN else Basis.STATED
+    return Basis.STATED

@@ -25,6 +25,7 @@ class TroubleKind(Enum):
     OPERATION = "operation"  # of a resource, or a script of haresources
     DAEMON = "daemon"  # a daemon or a unit exited, or reports a fault
     FENCING = "fencing"  # a fence device, or an attempt to fence a node
+    REFUSED_START = "refused start"  # nothing failed, but the cluster does not start a resource
     LOST_NODE = "lost node"
     MESSAGE = "message"  # an error without context
 

@@ -257,6 +257,7 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
         "severity": finding.severity,
         "confidence": finding.confidence,
         "basis": finding.basis.value,
+        "open_question": finding.open_question,
         "title": finding.title,
         "outcome": finding.outcome,
         "cause": finding.cause,

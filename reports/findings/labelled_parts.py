@@ -112,7 +112,7 @@ def certainty_label(finding: Finding) -> str:
     if finding.basis is Basis.QUOTED:
         return Phrase("in the program's words")
     if finding.basis is Basis.NONE:
-        return Phrase("cause not known")
+        return finding.open_question or Phrase("cause not known")
     return finding.confidence
 
 

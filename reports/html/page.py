@@ -21,7 +21,7 @@ from reports.content.excerpts import shortened_story
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import parts_beside_proof
-from reports.findings.labelled_parts import further_reading, short_title
+from reports.findings.labelled_parts import certainty_label, further_reading, short_title
 from reports.findings.remedy_steps import group_under_headings, has_shell_alternatives, numbered_steps, remedy_steps
 from reports.html.embedded_data import data_block, report_blocks
 from reports.html.embedded_logs import PageLogs
@@ -160,6 +160,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "most_rows": MAX_ROWS,
         "few_rows": MAX_UNFOLDED_EVENTS,
         "in_english": in_english,
+        "certainty_label": certainty_label,
         "parts_beside_proof": parts_beside_proof,
         "differences": differences_table(report.differences),
         "most_cards": MAX_CARDS,

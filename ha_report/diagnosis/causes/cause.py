@@ -3,14 +3,20 @@
 from enum import Enum, IntEnum
 from typing import NamedTuple
 
-from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.core import Evidence, Source
 from ha_report.diagnosis.causes.symptom_match import error_class_symptom
 from ha_report.knowledge.confidence import Confidence
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import LogLevel, clarity_at_level, is_complaint, is_generic_error
-from ha_report.results.finding import Basis, Part
+from ha_report.results.finding import Basis, Claim, Part
+from ha_report.translation import Phrase
 from ha_report.troubles.model import Trouble
+
+WHAT_LED_TO_IT = Phrase("what led to that is not known")
+WHY_IT_CRASHED = Phrase("why the process crashed is not known")
+WHO_SENT_THE_SIGNAL = Phrase("who sent the signal is not known")
+WHO_STOPPED_IT = Phrase("who stopped it is not known")
 
 
 class MessageOrigin(IntEnum):
@@ -64,6 +70,7 @@ class CauseKind(Enum):
 
     MACHINE = "machine"  # how a lost node went down
     SITE_ROW = "site's row"
+    STATE = "state"  # what a rule reads from the cluster's own state, settings or records, whatever a service says
     PROBE = "probe"  # an object that is broken on the node
     INSTANCE = "instance"  # what ended or stalled an instance of SAP or of a database
     ROW = "row"  # a known message
@@ -72,7 +79,7 @@ class CauseKind(Enum):
     EARLIER = "earlier"  # the cause of the failed monitor before a failed stop
     JOB = "job"  # a scheduled job that ran before each failure
     ENDING = "ending"  # how systemd saw the process end
-    RULE = "rule"  # the rule's conclusion from the result or the state alone
+    RULE = "rule"  # the rule's conclusion from the result and the exit reason
     COMPARED = "compared"  # taken from an earlier and a later trouble with the same messages
 
 
@@ -96,11 +103,17 @@ class Cause(NamedTuple):
     key: tuple[str, ...] = ()  # identifies the same cause across nodes
     longer_timeout_may_help: bool = False  # the operation timed out, and may only have needed longer
     restates: bool = False  # it says no more than that the service failed
+    open_question: str | None = None  # what is not known, if the clause gives only a part of the cause
+    # Only a rule sets these.  Its lines, references and claim stay in the finding, whichever cause is chosen.
+    headline: str | None = None  # the whole title, where "X could not start: CLAUSE" would mislead
+    evidence: tuple[Evidence, ...] = ()
+    references: tuple[str, ...] = ()
+    claim: Claim = Claim()
 
     @property
     def rests_on_rule(self) -> bool:
         """Whether the rule's own texts and steps stand, at most with a quotation added."""
-        return self.kind in (CauseKind.RULE, CauseKind.MESSAGE) and self.symptom is None
+        return self.kind in (CauseKind.RULE, CauseKind.STATE, CauseKind.MESSAGE) and self.symptom is None
 
     @property
     def quotation(self) -> ProgramMessage | None:
@@ -121,7 +134,7 @@ class Decision(NamedTuple):
     @property
     def ending(self) -> str:
         """What the rule says of the trouble, from its result alone."""
-        return next(cause.clause for cause in self.considered if cause.kind is CauseKind.RULE)
+        return next(cause.clause for cause in self.considered if cause.kind in (CauseKind.RULE, CauseKind.STATE))
 
     @property
     def other_faults(self) -> list[Cause]:

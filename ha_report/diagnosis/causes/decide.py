@@ -6,25 +6,31 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, Program
 from ha_report.diagnosis.causes.node_causes import node_causes
 from ha_report.diagnosis.causes.preceding_events import failure_before, preceding_job_cause
 from ha_report.diagnosis.causes.probed_causes import probed_causes
-from ha_report.diagnosis.causes.quotations import is_service_reason, testimony_of
+from ha_report.diagnosis.causes.quotations import Testimony, is_service_reason, testimony_of
 from ha_report.diagnosis.causes.row_causes import row_cause
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.causes.symptom_search import symptom_for
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.results.finding import Basis
 from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble
+from ha_report.troubles.from_lost_nodes import NodeTrouble
+from ha_report.troubles.model import Trouble, TroubleKind
 
 # The first of these that a trouble has is its cause.  What is not listed, such as a broken object that no message
-# agrees with, never is.
+# agrees with, never is.  An entry with a confidence takes only the causes that have it.
 PRECEDENCE = (
     (CauseKind.MACHINE, Basis.CONFIRMED),
     (CauseKind.SITE_ROW, Basis.STATED),
+    (CauseKind.STATE, Basis.CONFIRMED),
+    (CauseKind.STATE, Basis.STATED),
     (CauseKind.PROBE, Basis.CONFIRMED),
     (CauseKind.INSTANCE, Basis.STATED),
     (CauseKind.ROW, Basis.CONFIRMED),
     (CauseKind.ROW, Basis.STATED),
     (CauseKind.RULE, Basis.CONFIRMED),
+    (CauseKind.RULE, Basis.STATED, CERTAIN),
+    (CauseKind.STATE, Basis.STATED, POSSIBLE),
+    (CauseKind.STATE, Basis.NONE),
     (CauseKind.JOB, Basis.NONE),  # offered only if the service gives no reason
     (CauseKind.INSTANCE, Basis.QUOTED),
     (CauseKind.MESSAGE, Basis.QUOTED),
@@ -38,6 +44,7 @@ PRECEDENCE = (
     (CauseKind.RULE, Basis.QUOTED),
     (CauseKind.RULE, Basis.NONE),
 )
+_POSITIONS = {entry: position for position, entry in enumerate(PRECEDENCE)}
 
 
 def decide(
@@ -45,9 +52,33 @@ def decide(
 ) -> Decision:
     """Return the cause of a trouble.
 
-    `result` is the rule's own conclusion, `match` the row that triggered the rule, and `nodes` all nodes with the trouble.
+    `result` is the cause that the rule offers, `match` the row that triggered the rule, and `nodes` all nodes with the trouble.
     """
-    match = match or symptom_for(data, trouble)
+    if trouble.kind is not TroubleKind.REFUSED_START:  # else no program ran, so none has said anything
+        match = match or symptom_for(data, trouble)
+    if _can_be_outranked(trouble, result, match):
+        offers, row, said = _offers(data, trouble, result, match, nodes)
+    else:
+        offers, row, said = (result,), None, None
+    cause = min(offers, key=precedence_of)
+    if said is None or cause.kind is CauseKind.STATE:
+        return Decision(trouble, cause, offers, row=None, reason=None, leads=())
+    return Decision(trouble, cause, offers, row=row, reason=said.reason, leads=said.quoted)
+
+
+def _can_be_outranked(trouble: Trouble, result: Cause, match: FoundSymptom | None) -> bool:
+    """Say whether reading the logs and asking the probes can give a cause that precedes the rule's."""
+    if trouble.kind is TroubleKind.REFUSED_START:
+        return False
+    if isinstance(trouble, NodeTrouble) or (match and match.symptom.is_site_specific):
+        return True
+    return precedence_of(result) > _POSITIONS[CauseKind.PROBE, Basis.CONFIRMED]
+
+
+def _offers(
+    data: ClusterData, trouble: Trouble, result: Cause, match: FoundSymptom | None, nodes: str | None
+) -> tuple[tuple[Cause, ...], Cause | None, Testimony]:
+    """Return all causes that a trouble may have, that of its known message, and what its programs said."""
     is_vendor_instance = trouble.failure is not None and trouble.agent_type in VENDOR_AGENTS
     if is_vendor_instance:
         from ha_report.diagnosis.causes import vendor_causes  # noqa: PLC0415 - only for SAP and databases
@@ -76,21 +107,13 @@ def decide(
     ]
     if not has_reason:
         offers.append(preceding_job_cause(data, trouble))
-    considered = tuple(filter(None, offers))
-    return Decision(
-        trouble=trouble,
-        cause=min(considered, key=precedence_of),
-        considered=considered,
-        row=row,
-        reason=said.reason,
-        leads=said.quoted,
-    )
+    return tuple(filter(None, offers)), row, said
 
 
 def precedence_of(cause: Cause) -> int:
     """Return the position of a cause in `PRECEDENCE`."""
-    entry = cause.kind, cause.basis
-    return PRECEDENCE.index(entry) if entry in PRECEDENCE else len(PRECEDENCE)
+    general = _POSITIONS.get((cause.kind, cause.basis), len(PRECEDENCE))
+    return _POSITIONS.get((cause.kind, cause.basis, cause.confidence), general)
 
 
 def _quotation(ending: Cause, message: ProgramMessage | None) -> Cause | None:

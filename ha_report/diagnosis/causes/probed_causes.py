@@ -117,6 +117,7 @@ def _cause_of(node: str, said: Sequence[ProgramMessage], fault: Fault, others: M
         fix=tuple(_merged_fix_steps({node: fault, **others})),
         verify=fault.verify,
         key=(fault.culprit, fault.title),
+        open_question=fault.open_question,
     )
 
 

@@ -260,7 +260,7 @@ def inherit_depth(cause: Finding, effect: Finding) -> Finding:
     """Return `effect` with the depth of `cause`, if the cause explains more.  A link confirms nothing."""
     claim = effect.claim._replace(depth=min(effect.claim.depth, cause.claim.depth))
     if cause.basis.names_cause and not effect.basis.names_cause:
-        claim = claim._replace(basis=Basis.STATED)
+        return effect._replace(claim=claim._replace(basis=Basis.STATED), open_question=None)
     return effect._replace(claim=claim)
 
 

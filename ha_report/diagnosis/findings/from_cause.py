@@ -13,8 +13,7 @@ from ha_report.diagnosis.causes.decide import decide
 from ha_report.diagnosis.causes.service_endings import was_ended_from_outside
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.findings.remedy import FindingFrame, remedy_for, service_config_files
-from ha_report.diagnosis.findings.title import quotation_clause, title_of_trouble
-from ha_report.diagnosis.rule_definition import basis_of
+from ha_report.diagnosis.findings.title import open_question_of, quotation_clause, title_of_trouble
 from ha_report.knowledge.confidence import CERTAIN, POSSIBLE, shown_confidence
 from ha_report.logs.lines.citations import cite
 from ha_report.logs.lines.message_clarity import Clarity
@@ -29,25 +28,37 @@ _MAX_OTHER_FAULTS = 3  # sentences
 _MAX_NODES = 3  # nodes whose lines are quoted
 
 
-def rule_cause(draft: Finding) -> Cause:
-    """Return a rule's own conclusion, to compete with the other causes."""
-    return Cause(
-        kind=CauseKind.RULE,
-        basis=basis_of(draft.claim, draft.confidence) if draft.title else Basis.NONE,
-        confidence=draft.confidence,
-        clause=draft.title,
-        details=draft.cause,
-        sources=tuple(Source(line.file, line.line) for line in draft.evidence),
-        fix=draft.remedy,
-        verify=draft.verify,
+def with_support(offer: Cause, draft: Finding) -> Cause:
+    """Return a rule's cause with the lines and steps that its finding has anyway, so that no rival repeats them."""
+    sources = tuple(Source(line.file, line.line) for line in draft.evidence)
+    return offer._replace(sources=sources, parts=(), fix=draft.remedy, verify=draft.verify)
+
+
+def draft_for(offer: Cause) -> Finding:
+    """Return what a finding takes from a rule's offer before the decision.  It has no title yet."""
+    return Finding(
+        parts=offer.parts,
+        evidence=offer.evidence,
+        remedy=offer.fix,
+        verify=offer.verify,
+        references=offer.references,
+        claim=offer.claim,
     )
 
 
 def investigate_draft(
-    data: ClusterData, draft: Finding, trouble: Trouble, frame: FindingFrame, symptom_match: FoundSymptom | None = None
+    data: ClusterData,
+    offer: Cause,
+    draft: Finding,
+    trouble: Trouble,
+    frame: FindingFrame,
+    symptom_match: FoundSymptom | None = None,
 ) -> Finding:
-    """Investigate a trouble and complete the rule's draft. `symptom_match` is the symptom that triggered the rule."""
-    decision = decide(data, trouble, rule_cause(draft), symptom_match)
+    """Decide between a rule's `offer` and the other causes of a trouble, and word the finding.
+
+    `draft` has the subject, lines and usual steps, but no title.  `symptom_match` is the row that triggered the rule.
+    """
+    decision = decide(data, trouble, with_support(offer, draft), symptom_match)
     return completed(data, draft, decision, frame)._replace(title=title_of_trouble(decision, frame))
 
 
@@ -84,6 +95,7 @@ def completed(
     return draft._replace(
         confidence=cause.confidence,
         cause=cause.details,
+        open_question=open_question_of(decision, names_change=bool(frame.occasion)),
         parts=(*quotations, *parts, *_supporting_parts(decision), *_uncollected_files_note(data, decision)),
         evidence=tuple(evidence),
         remedy=remedy_for(data, decision, frame, draft, peers),

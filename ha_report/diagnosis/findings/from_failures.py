@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -19,11 +19,11 @@ from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision
 from ha_report.diagnosis.causes.decide import decide, precedence_of
-from ha_report.diagnosis.causes.trigger import trigger_of, trigger_parts, with_trigger_step
+from ha_report.diagnosis.causes.trigger import trigger_clause, trigger_of, trigger_parts, with_trigger_step
 from ha_report.diagnosis.findings.equal_failures import cause_key, series_ends_by_failure
-from ha_report.diagnosis.findings.from_cause import completed, rule_cause
+from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_support
 from ha_report.diagnosis.findings.remedy import FindingFrame
-from ha_report.diagnosis.findings.title import title_of_failures, title_of_state
+from ha_report.diagnosis.findings.title import open_question_of, title_of_failures
 from ha_report.diagnosis.impact.from_facts import with_explained_facts
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
 from ha_report.diagnosis.impact.untested_repairs import untested_repair_step
@@ -69,13 +69,13 @@ def related_failures(
 def findings_on(
     data: ClusterData,
     failures: list[Failure],
-    conclude: partial[Finding],
+    conclude: partial[Cause],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]] = lambda _failures: (),
 ) -> Iterator[Finding]:
     """Yield one finding for each distinct cause of the failures.
 
-    `conclude` builds the rule's conclusion for a group of failures; its title is only the clause that says why, or
-    how they ended. `consequences_of` returns the failures that the group caused.
+    `conclude` returns the cause that the rule offers for a group of failures.
+    `consequences_of` returns the failures that the group caused.
     """
     reusable = _reusable_findings(data, failures, conclude, consequences_of)
     for group, first in reusable:
@@ -87,7 +87,7 @@ def findings_on(
 def _reusable_findings(
     data: ClusterData,
     failures: list[Failure],
-    conclude: partial[Finding],
+    conclude: partial[Cause],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]],
 ) -> list[tuple[list[Failure], Finding]]:
     """Pair the failures with earlier findings: one for all of them, or one each if each has its own cause.
@@ -108,7 +108,7 @@ def _reusable_findings(
 def _reusable_finding(
     data: ClusterData,
     failures: list[Failure],
-    conclude: partial[Finding],
+    conclude: partial[Cause],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]],
 ) -> Finding | None:
     """Return the finding for the first failure of a long series, if it can be reused for `failures`.
@@ -158,29 +158,37 @@ def _repeat_finding(data: ClusterData, failures: list[Failure], first: Finding) 
 def _investigate_failures(
     data: ClusterData,
     failures: list[Failure],
-    conclude: Callable[[list[Failure]], Finding],
+    conclude: Callable[[list[Failure]], Cause],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]],
 ) -> Iterator[Finding]:
-    draft = _draft(data, failures, conclude(failures), consequences_of(failures))
+    offer = conclude(failures)
+    draft = _draft(data, failures, draft_for(offer), consequences_of(failures))
     decisions = [
-        decide(data, from_failures.trouble_of_failure(data, failure), rule_cause(draft)) for failure in failures
+        decide(data, from_failures.trouble_of_failure(data, failure), with_support(offer, draft))
+        for failure in failures
     ]
     for group in _group_by_cause(decisions):
         members = {decision.trouble.failure for decision in group}
         group_failures = [failure for failure in failures if failure in members]
         if group_failures == failures:
-            group_draft = draft
+            group_offer, group_draft = offer, draft
         else:
-            group_draft = _draft(data, group_failures, conclude(group_failures), consequences_of(group_failures))
+            group_offer = conclude(group_failures)
+            group_draft = _draft(data, group_failures, draft_for(group_offer), consequences_of(group_failures))
         best = min(group, key=lambda decision: (precedence_of(decision.cause), rank_of(decision.cause.confidence)))
         if len(failures) > 1:  # the same choice, with steps for all nodes
             nodes = listed(failure.node or Phrase("the node") for failure in group_failures)
-            best = decide(data, best.trouble, rule_cause(group_draft), nodes=nodes)
+            best = decide(data, best.trouble, with_support(group_offer, group_draft), nodes=nodes)
         yield _finding_of(data, group_failures, group_draft, best, group)
 
 
 def _finding_of(
-    data: ClusterData, failures: list[Failure], draft: Finding, decision: Decision, peers: list[Decision]
+    data: ClusterData,
+    failures: list[Failure],
+    draft: Finding,
+    decision: Decision,
+    peers: list[Decision],
+    earlier: Sequence[Failure] = (),
 ) -> Finding:
     """Word the decision on failures that have one cause."""
     finding = completed(data, draft, decision, _frame(data, failures, decision.cause), peers)
@@ -188,17 +196,25 @@ def _finding_of(
         finding = finding._replace(
             parts=(*finding.parts, *trigger_parts(data, trigger, decision.trouble)),
             remedy=with_trigger_step(data, finding.remedy, trigger, decision),
+            open_question=open_question_of(decision, names_change=bool(trigger_clause(trigger, decision))),
         )
     title = title_of_failures(data, failures, decision, trigger)
     faults = filter(None, (decision.row, decision.cause, decision.fact))
     also_on = [node for fault in faults for node in fault.also_on]
-    return _with_consequences(data, failures, finding._replace(title=title), also_on)
+    return _with_consequences(data, [*earlier, *failures], finding._replace(title=title), also_on)
 
 
-def finding_from(data: ClusterData, failures: list[Failure], conclusion: Finding) -> Finding:
-    """Build the finding for failures that the cluster's state explains, regardless of the agents' messages."""
-    title = title_of_state(data, failures, rule_cause(conclusion))
-    return _with_consequences(data, failures, _draft(data, failures, conclusion)._replace(title=title), ())
+def finding_from(data: ClusterData, failures: list[Failure], offer: Cause, earlier: Sequence[Failure] = ()) -> Finding:
+    """Return one finding for failures that a rule has found to have one cause, so that the first stands for all.
+
+    `earlier` failures have the same cause, but are not in the title.
+    """
+    draft = _draft(data, [*earlier, *failures], draft_for(offer))
+    nodes = listed(failure.node or Phrase("the node") for failure in failures)
+    decision = decide(
+        data, from_failures.trouble_of_failure(data, failures[0]), with_support(offer, draft), nodes=nodes
+    )
+    return _finding_of(data, failures, draft, decision, [decision], earlier)
 
 
 def _group_by_cause(decisions: Iterable[Decision]) -> list[list[Decision]]:

@@ -6,12 +6,13 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.node_network import last_networks
-from ha_report.cluster.operations.failure_wording import failure_title
 from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import sap, watch_attributes
 from ha_report.diagnosis.advice.hana import registration_steps, steps_without_primary
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.diagnosis.findings.from_cause import draft_for
 from ha_report.diagnosis.findings.from_failures import finding_from
 from ha_report.diagnosis.findings.state_clauses import unpromoted_clause
 from ha_report.facts.all_facts import facts_of_resource
@@ -20,7 +21,7 @@ from ha_report.history.last_state import is_node_up, last_promoted_node
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
-from ha_report.results.finding import Aspect, Claim, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.vendors.hana_replication import (
@@ -78,9 +79,9 @@ def _finding_of(data: ClusterData, database: HanaDatabase) -> Finding | None:
     return None
 
 
-def _with_failures(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite], draft: Finding) -> Finding:
+def _with_failures(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite], state: Cause) -> Finding:
     """Return the finding on the failures that follow from a state, or a warning if there are none."""
-    draft = draft._replace(evidence=(*quotes(data, sites[0].sources), *draft.evidence))
+    state = state._replace(evidence=(*quotes(data, sites[0].sources), *state.evidence))
     failures = [
         failure
         for site in sites
@@ -88,18 +89,19 @@ def _with_failures(data: ClusterData, database: HanaDatabase, sites: Sequence[Ha
         if _follows_from_state(data, failure, site)
     ]
     if failures:
-        title = failure_title(failures, draft.title)
-        return finding_from(data, failures, draft._replace(title=title, node=None, cause=draft.cause or _NEEDS_SYNC))
+        return finding_from(data, failures, state._replace(details=state.details or _NEEDS_SYNC))
     # Why a secondary failed matters more than the SFAIL that followed.
     is_stopped_secondary = sites[0].role == SECONDARY and not sites[0].runs
     is_consequence = is_stopped_secondary and any(
         not is_cleaned_up(data, failure) for failure in failures_at(data, str(database.resource), sites[0].node)
     )
-    return draft._replace(
+    return draft_for(state)._replace(
+        title=state.clause,
+        cause=state.details,
         severity="warning",
         confidence=CERTAIN,
-        node=draft.node or sites[0].node,
-        parts=(*draft.parts, Part(Aspect.MEANING, _NO_FAILOVER)),
+        node=state.node or sites[0].node,
+        parts=(*state.parts, Part(Aspect.MEANING, _NO_FAILOVER)),
         claim=Claim(lacks_redundancy=not is_consequence),
     )
 
@@ -116,7 +118,7 @@ def _follows_from_state(data: ClusterData, failure: Failure, site: HanaSite) -> 
     return match is None or match.symptom.id == "hana-unregistered"
 
 
-def _unregistered(data: ClusterData, database: HanaDatabase, former: HanaSite, primary: HanaSite) -> Finding:
+def _unregistered(data: ClusterData, database: HanaDatabase, former: HanaSite, primary: HanaSite) -> Cause:
     words = {"former": former.node, "primary": primary.node}
     parameters = parameters_of(data, str(database.resource))
     sentences = [Phrase("{primary} has taken over, and HANA on {former} is still configured as a primary.", **words)]
@@ -133,12 +135,14 @@ def _unregistered(data: ClusterData, database: HanaDatabase, former: HanaSite, p
         )
     elif parameters:
         sentences.append(Phrase("With AUTOMATED_REGISTER=false, the agent leaves the registration to you."))
-    return Finding(
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=CERTAIN,
-        title=Phrase("HANA's former primary {former} is not registered as the secondary of {primary}", **words),
-        cause=Phrase.joined(sentences),
+        clause=Phrase("HANA's former primary {former} is not registered as the secondary of {primary}", **words),
+        details=Phrase.joined(sentences),
         evidence=status_line_of(data, f"hana_{database.sid}_roles", "1:P:"),
-        remedy=steps,
+        fix=steps,
     )
 
 
@@ -170,13 +174,15 @@ def _no_takeover(data: ClusterData, resource: str, secondary: HanaSite) -> Findi
     )
 
 
-def _standalone(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Finding:
+def _standalone(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Cause:
     nodes = listed(site.node for site in sites)
-    return Finding(
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=LIKELY,
-        title=Phrase("HANA is not part of any system replication on {nodes} (role N, standalone)", nodes=nodes),
+        clause=Phrase("HANA is not part of any system replication on {nodes} (role N, standalone)", nodes=nodes),
         evidence=status_line_of(data, f"hana_{database.sid}_roles", ":N:"),
-        remedy=(
+        fix=(
             Phrase("Check the replication state on each node:"),
             sap.HANA_STATE.fill(sid=database.sid),
             Phrase(
@@ -187,11 +193,13 @@ def _standalone(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaS
     )
 
 
-def _out_of_sync(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Finding:
+def _out_of_sync(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Cause:
     primary = active_primary(data, database)
-    return Finding(
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=LIKELY,
-        title=Phrase(
+        clause=Phrase(
             "HANA's system replication is broken: {nodes} is not in sync ({sync})",
             nodes=listed(site.node for site in sites),
             sync=sync_label(data, sites[0]),
@@ -199,7 +207,7 @@ def _out_of_sync(data: ClusterData, database: HanaDatabase, sites: Sequence[Hana
         node=sites[0].node,
         parts=(*_network_parts(data, sites[0]), *_dead_link_parts(data)),
         evidence=status_line_of(data, "SFAIL"),
-        remedy=(
+        fix=(
             Phrase("Ask the primary why. A secondary normally catches up once it runs and can reach the primary:"),
             sap.HANA_REPLICATION.fill(sid=database.sid).on(primary.node if primary else None),
         ),

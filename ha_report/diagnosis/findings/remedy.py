@@ -37,6 +37,8 @@ def remedy_for(
 ) -> tuple[str, ...]:
     """Return the remedy.  The fix for a confirmed fault replaces the steps that look for one."""
     trouble, cause = decision.trouble, decision.cause
+    if cause.kind is CauseKind.STATE and not decision.fact:
+        return draft.remedy
     advice = _program_advice_steps(decision)
     if cause.fix and cause.symptom is None and not cause.rests_on_rule:
         fix = _justified(cause.fix, cause.basis)

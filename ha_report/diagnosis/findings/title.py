@@ -7,11 +7,12 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.operations.failure_wording import failure_title
 from ha_report.cluster.operations.fenced_for_failure import decision_to_fence
 from ha_report.cluster.operations.model import Failure
-from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.trigger import Trigger, trigger_clause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.results.finding import Basis
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
@@ -23,6 +24,8 @@ def title_of_failures(data: ClusterData, failures: list[Failure], decision: Deci
 
     How they ended gives way first, and then the trigger.  A quotation and a fact that was found are never cut.
     """
+    if decision.cause.headline:
+        return _with_fencing(data, failures, decision.cause.headline)
     titles = [
         _with_quotation(_framed(failures, why, occasion), quotation)
         for occasion in dict.fromkeys((trigger_clause(trigger, decision), None))
@@ -32,15 +35,28 @@ def title_of_failures(data: ClusterData, failures: list[Failure], decision: Deci
     return _with_fencing(data, failures, next(fitting, titles[-1]))
 
 
-def title_of_state(data: ClusterData, failures: list[Failure], cause: Cause) -> str:
-    """Return the title of failed operations that a rule explains by the state of the cluster."""
-    return _with_fencing(data, failures, cause.clause)
+def open_question_of(decision: Decision, *, names_change: bool) -> str | None:
+    """Return what is not known, if the title names no cause and yet says more than that something failed."""
+    cause = decision.cause
+    if cause.basis is not Basis.NONE:
+        return None
+    if names_change or cause.kind is CauseKind.JOB:
+        return Phrase("only the order of events is known")
+    if decision.trouble.failure and decision.fact and decision.fact.clause:
+        return Phrase("whether that fault caused it is not known")
+    if cause.open_question:
+        return cause.open_question
+    if cause.rests_on_rule or cause.restates or not cause.clause:
+        return None
+    return WHAT_LED_TO_IT
 
 
 def title_of_trouble(decision: Decision, frame: FindingFrame) -> str:
     """Return the title of any other trouble, such as a lost node or a daemon's error."""
     cause, row, trouble = decision.cause, decision.row, decision.trouble
-    if cause.rests_on_rule:
+    if cause.headline:
+        title = cause.headline
+    elif cause.rests_on_rule:
         title = _with_quotation(decision.ending, cause.quotation)
     elif cause.quotation and not cause.clause:
         title = frame.title_for(quotation_clause(cause.quotation))

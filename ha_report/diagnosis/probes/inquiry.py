@@ -48,6 +48,7 @@ class Fault(NamedTuple):
     rc: int | None = None  # the expected return code, if a start is certain to fail
     only_locates: bool = False  # it says where to look, not what is wrong there
     is_ending: bool = False  # it says how the process ended, not why
+    open_question: str | None = None  # what such an ending leaves open
     is_new: bool = False  # a peer does not have it, or it arose since the service last started
 
 

@@ -7,6 +7,7 @@ import re
 
 from ha_report.cluster.time_tolerances import UNIT_EXITS_AT_ONCE
 from ha_report.diagnosis.advice import set_timeout, system, units
+from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
 from ha_report.diagnosis.causes.deciding_line import has_given_up
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, Fault
 from ha_report.diagnosis.probes.units.unit_inquiry import (
@@ -86,10 +87,14 @@ def signal_fault(service: UnitInquiry) -> Fault | None:
     if log_match[0][1] == "dumped" or log_match[0][2] in _CRASH_SIGNALS:
         title = Phrase("its main process crashed with SIG{signal}", signal=log_match[0][2])
         step = Phrase("Look for a core file of {daemon}. A newer version may contain a fix.", daemon=service.unit.name)
-        return service.fault(LIKELY, title, None, (step, system.CORE_FILES))._replace(is_ending=True)
+        return service.fault(LIKELY, title, None, (step, system.CORE_FILES))._replace(
+            is_ending=True, open_question=WHY_IT_CRASHED
+        )
     title = Phrase("its main process was killed with SIG{signal}", signal=log_match[0][2])
     why = service.inquiry.fact(Phrase("systemd was not stopping it."), log_match[1].source)
-    return service.fault(LIKELY, title, None, service.read_log_steps(), [why])._replace(is_ending=True)
+    return service.fault(LIKELY, title, None, service.read_log_steps(), [why])._replace(
+        is_ending=True, open_question=WHO_SENT_THE_SIGNAL
+    )
 
 
 def watchdog_fault(service: UnitInquiry) -> Fault | None:

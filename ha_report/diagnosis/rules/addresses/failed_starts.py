@@ -18,7 +18,7 @@ from ha_report.cluster.config.ip_addresses import (
 from ha_report.cluster.config.lookups import known_nodes, resource_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import OcfRc, Source
-from ha_report.cluster.operations.failure_wording import failure_nodes_phrase, failure_title
+from ha_report.cluster.operations.failure_wording import failure_nodes_phrase
 from ha_report.cluster.operations.folded_failures import failures as all_failures
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import agent_log, journal, networking, set_parameter, show_configuration
@@ -32,6 +32,7 @@ from ha_report.diagnosis.causes.address_attempts import (
     may_be_findif,
     start_without_nic,
 )
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.probes.can_start import start_faults
@@ -44,7 +45,7 @@ from ha_report.diagnosis.probes.interfaces import (
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.of_failures import failed_facts
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
@@ -81,7 +82,7 @@ def no_route(data: ClusterData) -> Iterator[Finding]:
         for attempt in confirmed:
             groups.setdefault(attempt.kind == "interface-down", []).append(attempt.failure)
         for part in groups.values():
-            yield from findings_on(data, part, partial(_no_route_finding, data))
+            yield from findings_on(data, part, partial(_no_route_offer, data))
         if not confirmed and (unclear := [attempt for attempt in attempts if _has_only_result(attempt)]):
             yield _possible_no_route_finding(data, unclear)
     yield from _predicted_failure_findings(data)
@@ -110,7 +111,7 @@ def _has_only_result(attempt: Attempt) -> bool:
     return is_possible and not attempt.messages and attempt.failure.rc == OcfRc.UNKNOWN_ERROR
 
 
-def _no_route_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+def _no_route_offer(data: ClusterData, failures: list[Failure]) -> Cause:
     attempts = [attempt_of(data, failure) for failure in failures]
     first = attempts[0]
     resource, nodes = first.failure.resource, listed(attempt.node for attempt in attempts)
@@ -142,13 +143,15 @@ def _no_route_finding(data: ClusterData, failures: list[Failure]) -> Finding:
             remedy += (step, *set_parameter(data, resource, "nic", name))
     parts, sources = _evidence(data, attempts, "ip")
     is_proved = any(_no_route_confidence(attempt) == CERTAIN for attempt in attempts)
-    return Finding(
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.CONFIRMED if is_proved and faults else Basis.STATED,
         confidence=CERTAIN if is_proved else LIKELY,
-        title=problem,
-        cause=Phrase.joined(_no_route_cause(attempts)),
+        clause=problem,
+        details=Phrase.joined(_no_route_cause(attempts)),
         parts=parts,
         evidence=quotes(data, sources),
-        remedy=remedy,
+        fix=remedy,
         verify=_no_route_verify_steps(first.node, first.address),
         references=(
             "findif.sh of resource-agents: nic and netmask come from `ip route list match ADDRESS scope link`",
@@ -205,15 +208,17 @@ def _possible_no_route_finding(data: ClusterData, attempts: list[Attempt]) -> Fi
     )
     if not first.parameters:
         title += Phrase(" and nic is not set")
-    conclusion = Finding(
+    conclusion = Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=POSSIBLE,
-        title=title,
-        cause=Phrase(
+        clause=title,
+        details=Phrase(
             "The result alone does not show the cause. For an address, the usual one is that nic is not set, and no"
             " interface of {on} has an address in its segment.",
             on=node,
         ),
-        remedy=(
+        fix=(
             Phrase(
                 "To confirm this, collect the agent's log lines from {on}, the configuration and the node's network"
                 " settings:",
@@ -226,6 +231,7 @@ def _possible_no_route_finding(data: ClusterData, attempts: list[Attempt]) -> Fi
         ),
         verify=_no_route_verify_steps(node, first.address),
         references=("findif.sh of resource-agents: the same failure is rc 1 before 4.17 and rc 5 from then on",),
+        headline=title,
     )
     return finding_from(data, failures, conclusion)
 
@@ -308,13 +314,15 @@ def _no_nic_finding(data: ClusterData, attempts: list[Attempt]) -> Finding:
         nic=nic,
     )
     is_sure = any(attempt.missing_nic for attempt in attempts) or FINDIF_FAILED.search(first.messages)
-    conclusion = Finding(
+    conclusion = Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.CONFIRMED if is_sure and confirmed_attempts else Basis.STATED,
         confidence=CERTAIN if is_sure else LIKELY,
-        title=failure_title(failures, problem),
+        clause=problem,
         parts=parts,
         evidence=quotes(data, sources),
-        remedy=(*fix, *cleanup_steps(data, failures)),
+        fix=(*fix, *cleanup_steps(data, failures)),
         verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.fill(nic=nic)),
         references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
     )
-    return finding_from(data, [*failed_monitors, *failures], conclusion)
+    return finding_from(data, failures, conclusion, failed_monitors)

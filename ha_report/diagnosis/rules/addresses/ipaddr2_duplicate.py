@@ -20,16 +20,16 @@ from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.nodes.conflicting_memberships import separated_nodes
 from ha_report.cluster.nodes.node_network import NodeNetwork, are_gathered_together, base_interface_name, last_networks
 from ha_report.cluster.nodes.partitions import partitions
-from ha_report.cluster.operations.failure_wording import failure_nodes_phrase, failure_title
 from ha_report.cluster.operations.folded_failures import agent_message, lines_of_agent
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
 from ha_report.diagnosis.advice.nodes import remove_stray_address
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Finding
+from ha_report.results.finding import Basis, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -85,19 +85,19 @@ def _fits_shared_address(data: ClusterData, failure: Failure) -> bool:
 
 def _shared_address_conclusion(
     data: ClusterData, address: str, resources: list[ConfiguredResource], failures: list[Failure]
-) -> Finding:
+) -> Cause:
     """Return the conclusion; it is certain if the log has the stop of the other resource just before."""
     names = {resource.id for resource in resources}
     stops = [stop for failure in failures if (stop := preceding_address_stop(data, failure)) and stop.resource in names]
     others = listed(resource.id for resource in resources if resource.id != failures[0].resource)
-    return Finding(
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.CONFIRMED if stops else Basis.STATED,
         confidence=CERTAIN if stops else LIKELY,
-        title=failure_title(
-            failures, Phrase("{others} is configured with the same address {address}", others=others, address=address)
-        ),
-        cause=Phrase.joined([*(_removal_sentence(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
+        clause=Phrase("{others} is configured with the same address {address}", others=others, address=address),
+        details=Phrase.joined([*(_removal_sentence(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
         evidence=quotes(data, (*stops, *_ip_sources(resources), *(source for _, source in _holders(data, address)))),
-        remedy=(*_change_address_steps(data, resources), *cleanup_steps(data, failures)),
+        fix=(*_change_address_steps(data, resources), *cleanup_steps(data, failures)),
         verify=(*_verify_steps(address), watch(data)),
         references=(_REFERENCE,),
     )
@@ -184,19 +184,16 @@ def _collision_finding(data: ClusterData, failures: list[Failure]) -> Finding:
     in_segment = names.pop() if len(names) == 1 else "INTERFACE"
     nic = base_interface_name((parameters_of(data, first.resource) or {}).get("nic", "")) or in_segment
     ask_for_holder = networking.OTHER_HOLDER.fill(nic=nic, ip=address)
-    conclusion = Finding(
+    conclusion = Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=CERTAIN,
-        title=Phrase(
-            "{resource} could not start{where}: another host answers for {address}",
-            resource=first.resource,
-            where=failure_nodes_phrase(failures),
-            address=address,
-        ),
-        cause=Phrase(
+        clause=Phrase("another host answers for {address}", address=address),
+        details=Phrase(
             "The agent probes the network before it adds an address, and another host answered. That host is either an"
             " unrelated machine or a cluster node that could not stop the resource."
         ),
-        remedy=(
+        fix=(
             Phrase("Find the other host by its MAC address, and remove the IP address there:"),
             ask_for_holder,
             *cleanup_steps(data, failures),

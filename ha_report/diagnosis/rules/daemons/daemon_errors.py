@@ -13,6 +13,7 @@ from ha_report.cluster.nodes.partitions import partitions
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.operations.found_running import found_running
 from ha_report.cluster.time_order import is_after
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.causes.deciding_line import concurrent_error
 from ha_report.diagnosis.causes.network_cards import card_fault
@@ -31,7 +32,7 @@ from ha_report.history.remaining_effects import membership_after, rejoined_after
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
-from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
@@ -58,28 +59,29 @@ def daemon_error(data: ClusterData) -> Iterator[Finding]:
             frame = FindingFrame(lambda clause: Phrase("During setup: {title}", title=clause))
             yield _finding(data, problem, frame)._replace(severity="notice", remedy=(), verify=())
         else:
-            yield _adjust_for_membership(data, problem, _finding(data, problem, FindingFrame()))
+            yield _finding_by_membership(data, problem)
 
 
-def _adjust_for_membership(data: ClusterData, problem: DaemonProblem, finding: Finding) -> Finding:
-    """Mark a finding as over if its node has rejoined, or downgrade it to a notice if the node stayed online."""
+def _finding_by_membership(data: ClusterData, problem: DaemonProblem) -> Finding:
+    """Return a finding that is over if its node has rejoined, or only a notice if the node stayed online."""
     first, down = problem.events[0], problem.symptom.down
     member = membership_after(data, problem.node, problem.last_us)
     if down != FAULT and (back_us := rejoined_after_boot(data, problem.node, problem.last_us)):
-        return finding._replace(claim=finding.claim._replace(over_us=back_us))
+        return _finding(data, problem, FindingFrame(), back_us)
     if member is None or not (down == NODE_DOWN or (down == DAEMON_DOWN and first.program in _MEMBERSHIP_DAEMONS)):
-        return finding
+        return _finding(data, problem, FindingFrame())
     has_stayed = down == DAEMON_DOWN and member.begin_us and is_after(first, member.begin_us)
-    if has_stayed or finding.severity != "error":
+    if has_stayed or problem.severity != "error":
         words = {"program": first.program, "node": problem.node}
         title = Phrase(
             "{program|A daemon} on {node} reported a problem, but {state}",
             state=online_clause(data, member.node),
             **words,
         )
-        return finding._replace(severity="notice", title=title, cause="", remedy=(), verify=())
+        finding = _finding(data, problem, FindingFrame(lambda _clause: title))
+        return finding._replace(severity="notice", cause="", remedy=(), verify=())
     is_back = problem.last_us is not None and is_later(member.begin_us, problem.last_us)
-    return finding._replace(claim=finding.claim._replace(over_us=member.begin_us if is_back else None))
+    return _finding(data, problem, FindingFrame(), member.begin_us if is_back else None)
 
 
 def _is_explained_by_other_rule(data: ClusterData, resource: str | None) -> bool:
@@ -93,7 +95,7 @@ def _is_explained_by_other_rule(data: ClusterData, resource: str | None) -> bool
     )
 
 
-def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame) -> Finding:
+def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, over_us: int | None = None) -> Finding:
     symptom, first = problem.symptom, problem.events[0]
     node = problem.node or Phrase("this node")
     names = {"node": node, "writer": first.program or ""}
@@ -112,13 +114,13 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame) -> 
     if watchdog := _watchdog_clause_and_line(data, problem):
         names["watchdog"] = watchdog[0]
         evidence += watchdog[1:]
+    offer = Cause(kind=CauseKind.RULE, basis=Basis.NONE, confidence=symptom_match.confidence, clause="")
     draft = Finding(
         severity=problem.severity,
-        confidence=symptom_match.confidence,
         parts=(*parts, *concurrent_errors, *_history_parts(data, problem)),
         node=problem.node,
         resource=problem.names.get("resource"),
-        claim=Claim(resources=tuple(named_resources(data) & set(problem.names.values()))),
+        claim=Claim(over_us=over_us, resources=tuple(named_resources(data) & set(problem.names.values()))),
         time=utc(problem.first_us),
         evidence=evidence,
     )
@@ -128,7 +130,7 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame) -> 
         for error in concurrent_errors
     )
     before = card.remedy if card else tuple(first_steps)
-    return investigate_draft(data, draft, trouble, frame._replace(before=before), symptom_match)
+    return investigate_draft(data, offer, draft, trouble, frame._replace(before=before), symptom_match)
 
 
 def _concurrent_error_parts(data: ClusterData, problem: DaemonProblem) -> Iterator[Part]:

@@ -7,6 +7,7 @@ heartbeat/Filesystem: with a bind mount of the root file system, these can be al
 import re
 from collections import defaultdict
 from collections.abc import Iterator
+from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
@@ -18,9 +19,12 @@ from ha_report.cluster.operations.folded_failures import result_lines
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
+from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.from_failures import merge_evidence
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import episodes
@@ -31,9 +35,11 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.remaining_effects import rejoined_after_boot
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER_DAEMONS
-from ha_report.results.finding import Aspect, Claim, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import trouble_of_reports
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _EXECUTORS = ("pacemaker-execd", "lrmd")
@@ -98,10 +104,15 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
     remedy = _diagnostic_steps(data, node, daemon, first.time_us)
     if all(death.how == "signal" and death.reason == _SIGKILL for death in deaths) and not hang_reports:
         remedy = _steps_after_kill(data, node, first.time_us, is_out_of_memory=is_out_of_memory)
-    return Finding(
+    offer = Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.CONFIRMED if is_out_of_memory else Basis.NONE,
         confidence=CERTAIN if is_out_of_memory else CAUSE_UNKNOWN,
-        title=headline(data, deaths[-1]),
-        cause=Phrase.joined(_cause_sentences(node, daemon, related_events, hang_reports)),
+        clause=headline(data, deaths[-1]),
+        details=Phrase.joined(_cause_sentences(node, daemon, related_events, hang_reports)),
+        open_question=WHAT_LED_TO_IT,
+    )
+    draft = Finding(
         parts=(
             *fact_parts(data, effects, Aspect.IMPACT),
             Part(Aspect.MEANING, Phrase.joined(_respawn_sentences(daemon, related_events))),
@@ -125,6 +136,8 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
         remedy=remedy,
         claim=Claim(over_us=rejoined_after_boot(data, node, events[-1].time_us), facts=ids_of(*deaths, *effects)),
     )
+    trouble = trouble_of_reports(data, TroubleKind.DAEMON, [first], {})
+    return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, data, deaths[-1])))
 
 
 def _steps_after_kill(

@@ -28,6 +28,7 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
 from ha_report.diagnosis.advice import fence_devices as of_devices
 from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
+from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
 from ha_report.diagnosis.causes.symptom_search import symptom_for
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline
 from ha_report.diagnosis.findings.from_cause import investigate_draft
@@ -71,9 +72,9 @@ def broken_device_findings(data: ClusterData, covered: Collection[int]) -> Itera
         data, lambda failure: failure.is_fence_device and id(failure) not in covered, whole=True
     ):
         if related[0].timed_out and (stop := corosync_stop_before(data, related[0])):
-            yield finding_from(data, related, _lost_fencer_finding(data, related, stop))
+            yield finding_from(data, related, _lost_fencer_cause(data, related, stop))
         else:
-            yield from findings_on(data, related, partial(_broken_device_finding, data))
+            yield from findings_on(data, related, partial(_broken_device_cause, data))
 
 
 def _steps_to_restart_cluster(data: ClusterData, node: str, failure: Failure) -> Iterator[str]:
@@ -86,24 +87,27 @@ def _steps_to_restart_cluster(data: ClusterData, node: str, failure: Failure) ->
     yield start_cluster(data).on(node)
 
 
-def _lost_fencer_finding(data: ClusterData, failures: list[Failure], stop: Fact) -> Finding:
-    """Return the finding for a timeout after corosync was stopped under Pacemaker, for which the device is not to blame."""
+def _lost_fencer_cause(data: ClusterData, failures: list[Failure], stop: Fact) -> Cause:
+    """Return the cause of a timeout after corosync was stopped under Pacemaker, for which the device is not to blame."""
     node = stop.node or Phrase("the node")
-    return Finding(
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=LIKELY,
-        title=Phrase(
+        clause=Phrase("it did not answer in time"),
+        details=Phrase("The executor outlives the other daemons, and its connection to the fencer can stay broken."),
+        evidence=quotes(data, stop.sources),
+        fix=tuple(_steps_to_restart_cluster(data, node, failures[-1])),
+        claim=Claim(stated=(stop.id,)),
+        headline=Phrase(
             "{cause}, and the fence device {device} then timed out",
             cause=headline(data, stop),
             device=failures[0].resource,
         ),
-        cause=Phrase("The executor outlives the other daemons, and its connection to the fencer can stay broken."),
-        evidence=quotes(data, stop.sources),
-        remedy=tuple(_steps_to_restart_cluster(data, node, failures[-1])),
-        claim=Claim(stated=(stop.id,)),
     )
 
 
-def _broken_device_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+def _broken_device_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     first, trouble = failures[0], from_failures.trouble_of_failure(data, failures[0])
     if first.timed_out:
         result = Phrase("it did not answer in time")
@@ -120,14 +124,15 @@ def _broken_device_finding(data: ClusterData, failures: list[Failure]) -> Findin
     if first.timed_out and not first.agent:
         remedy += _sbd_disk_steps(data, first)
     remedy += cleanup_steps(data, failures)
-    return Finding(
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.QUOTED if words else Basis.NONE,
         confidence=CAUSE_UNKNOWN if words else LIKELY,
-        title=words or result,
-        claim=Claim(basis=Basis.QUOTED if words else Basis.NONE),
-        cause=_SBD_DISK_UNRESPONSIVE if slow_disk else "",
+        clause=words or result,
+        details=_SBD_DISK_UNRESPONSIVE if slow_disk else "",
         parts=(Part(Aspect.MEANING, risk),) if _may_be_broken(data, failures) else (),
         evidence=quotes(data, trouble.reports[:3]),
-        remedy=tuple(remedy),
+        fix=tuple(remedy),
     )
 
 
@@ -212,10 +217,9 @@ def _agent_error_findings(
     # A log with results of operations would also have the failure.
     has_operation_results = any(event.writer == node for event in events_of(data, "operation-result"))
     confirm = tuple(confirm_off(data, target)) if target else ()
+    offer = Cause(kind=CauseKind.RULE, basis=Basis.STATED, confidence=LIKELY, clause=title_for(device_error(trouble)))
     draft = Finding(
         severity="warning" if has_operation_results else "error",
-        confidence=LIKELY,
-        title=title_for(device_error(trouble)),
         parts=tuple(_unknown_result_parts(data, target)),
         resource=device,
         node=target or node,
@@ -224,7 +228,9 @@ def _agent_error_findings(
         remedy=(*device_repair_steps(data, device, target), *confirm),
         verify=(fence_devices_now(data), watch(data)),
     )
-    yield with_explanation(data, draft, trouble, title_for, confirm)._replace(confidence=LIKELY)
+    yield investigate_draft(data, offer, draft, trouble, device_frame(data, trouble, title_for, confirm))._replace(
+        confidence=LIKELY
+    )
 
 
 def _error_title(data: ClusterData, device: str | None, program: str | None) -> str:
@@ -276,9 +282,14 @@ def _unfencing_finding(data: ClusterData, event: Event, trouble: Trouble) -> Fin
         "The fence device did not give {node} access to what it protects, such as shared disks.", node=event.node
     )
     impact = Phrase("The cluster will not start any resource there that needs this access.")
-    draft = Finding(
+    offer = Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.NONE,
         confidence=CAUSE_UNKNOWN,
-        title=title_for(device_error(trouble) or event.reason),
+        clause=title_for(device_error(trouble) or event.reason),
+        open_question=WHAT_LED_TO_IT,
+    )
+    draft = Finding(
         parts=(Part(Aspect.CAUSE, summary), Part(Aspect.MEANING, impact)),
         node=event.node,
         time=utc(event.time_us),
@@ -286,7 +297,7 @@ def _unfencing_finding(data: ClusterData, event: Event, trouble: Trouble) -> Fin
         remedy=(Phrase("Check which devices the cluster can use, and what they report:"), fence_devices_now(data)),
         verify=(watch(data),),
     )
-    return with_explanation(data, draft, trouble, title_for, ())
+    return investigate_draft(data, offer, draft, trouble, device_frame(data, trouble, title_for, ()))
 
 
 def device_error(trouble: Trouble) -> str | None:
@@ -323,14 +334,13 @@ def device_repair_steps(data: ClusterData, device: str | None, target: str | Non
     return first, *try_fence_device(data, device, target)
 
 
-def with_explanation(
-    data: ClusterData, draft: Finding, trouble: Trouble, title_for: Callable[[str], str], after: Iterable[str]
-) -> Finding:
-    """Investigate a device's error and complete the draft. `after` are the steps that follow the repair."""
+def device_frame(
+    data: ClusterData, trouble: Trouble, title_for: Callable[[str], str], after: Iterable[str]
+) -> FindingFrame:
+    """Return the frame of a finding on a device's error. `after` are the steps that follow the repair."""
     identify_step = Phrase("Find out which device it is, and replace DEVICE below with its name:")
     before = () if trouble.resource else (identify_step, fence_devices_now(data))
-    frame = FindingFrame(title_for, before, tuple(after))
-    return investigate_draft(data, draft, trouble, frame)
+    return FindingFrame(title_for, before, tuple(after))
 
 
 def test_only_agent_type(data: ClusterData, device: str | None) -> str | None:

@@ -20,6 +20,8 @@ from ha_report.diagnosis.advice import (
     fencing_history,
 )
 from ha_report.diagnosis.advice.fencing import is_online
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.causes.decide import decide
 from ha_report.diagnosis.findings.fact_sentences import (
     awaiting_fencing_part,
     fact_parts,
@@ -27,7 +29,9 @@ from ha_report.diagnosis.findings.fact_sentences import (
     state_headline,
     with_reason,
 )
+from ha_report.diagnosis.findings.from_cause import completed, with_support
 from ha_report.diagnosis.findings.from_failures import merge_evidence
+from ha_report.diagnosis.findings.title import title_of_trouble
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.device_attempts import (
     DeviceAttempt,
@@ -37,12 +41,12 @@ from ha_report.diagnosis.rules.fencing.device_attempts import (
 )
 from ha_report.diagnosis.rules.fencing.fence_device_failures import (
     broken_device_findings,
+    device_frame,
     device_repair_steps,
     failed_unfencing_findings,
     has_device_error,
     standalone_error_findings,
     test_only_agent_type,
-    with_explanation,
 )
 from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     CMAN_RELAY_AGENT,
@@ -65,7 +69,7 @@ from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.absences import Onset, absence_at
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, finding_rank
-from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -162,8 +166,8 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt]) ->
     """Return the finding about a failed fencing: the verdict on each device, and what the node is waiting for."""
     fencing = attempts[0].fencing
     failed = _failure_fact(data, fencing) or fact_of_fencing(data, fencing)
-    device_findings = [_device_finding(data, attempt) for attempt in attempts]
-    finding = device_findings[0] if len(device_findings) == 1 else _combine_levels(device_findings)
+    levels = [_device_finding(data, attempt) for attempt in attempts]
+    why, finding = levels[0] if len(levels) == 1 else _combine_levels(levels)
     absence = absence_at(data, fencing.node, fencing.begin_us)
     loss = absence.departure if absence and absence.onset is not Onset.REQUEST else None
     sources = [*give_up_events(data, fencing)[:1], *fencing.results[:1]]
@@ -174,7 +178,7 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt]) ->
     broken = (line for failure in _device_failures(data, attempts) for line in result_lines(data, failure))
     return finding._replace(
         severity=_severity(data, fencing, failed),
-        title=with_reason(describe_start(data, [failed._replace(occurrences=1)], None).text, finding.title),
+        title=with_reason(describe_start(data, [failed._replace(occurrences=1)], None).text, why),
         parts=tuple(parts),
         node=fencing.node,
         time=utc(fencing.begin_us),
@@ -187,8 +191,8 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt]) ->
     )
 
 
-def _device_finding(data: ClusterData, attempt: DeviceAttempt) -> Finding:
-    """Return why one device failed, and how to repair it.  The title is only the clause about the cause."""
+def _device_finding(data: ClusterData, attempt: DeviceAttempt) -> tuple[str, Finding]:
+    """Return the clause that says why one device failed, and a finding without a title on how to repair it."""
     device, trouble, why = attempt.device, attempt.trouble, stated_reason(data, attempt)
     is_for_tests = not has_device_error(data, trouble) and test_only_agent_type(data, device)
     after = tuple(_longer_timeout_steps(data, attempt))
@@ -202,9 +206,14 @@ def _device_finding(data: ClusterData, attempt: DeviceAttempt) -> Finding:
         repair = tuple(add_fence_devices(data))
     else:
         repair = tuple(device_repair_steps(data, device, attempt.fencing.node))
-    draft = Finding(
+    offer = Cause(
+        kind=CauseKind.STATE if device == CMAN_RELAY_AGENT else CauseKind.RULE,
+        basis=Basis.STATED if why and confidence != CAUSE_UNKNOWN else Basis.NONE,
         confidence=confidence,
-        title=why or "",
+        clause=why or "",
+        open_question=Phrase("why the device failed is not known") if why else None,
+    )
+    draft = Finding(
         parts=tuple(_earlier_failure_parts(data, attempt)),
         resource=device,
         evidence=quotes(data, [*trouble.reports[:2], *attempt.answers[:1]]),
@@ -212,32 +221,35 @@ def _device_finding(data: ClusterData, attempt: DeviceAttempt) -> Finding:
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(data)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
-    if device == CMAN_RELAY_AGENT:
-        return draft
 
     def title_for(clause: str) -> str:
         if device:
             return Phrase("{why} ({device})", device=device, why=clause)
         return clause
 
-    device_finding = with_explanation(data, draft, trouble, title_for, after)
-    return device_finding._replace(remedy=tuple(dict.fromkeys(device_finding.remedy)))
+    frame = device_frame(data, trouble, title_for, after)
+    decision = decide(data, trouble, with_support(offer, draft))
+    device_finding = completed(data, draft, decision, frame)
+    return title_of_trouble(decision, frame), device_finding._replace(
+        remedy=tuple(dict.fromkeys(device_finding.remedy))
+    )
 
 
-def _combine_levels(device_findings: list[Finding]) -> Finding:
+def _combine_levels(levels: list[tuple[str, Finding]]) -> tuple[str, Finding]:
     """Combine the findings for several devices into one, keeping each device's cause, message and steps."""
+    clauses, device_findings = zip(*levels, strict=True)
     first = device_findings[0]
     devices = tuple(finding.resource for finding in device_findings if finding.resource)
     causes = [
-        Phrase("First, {why}.", why=first.title),
-        *(Phrase("Then {why}.", why=device_finding.title) for device_finding in device_findings[1:]),
+        Phrase("First, {why}.", why=clauses[0]),
+        *(Phrase("Then {why}.", why=clause) for clause in clauses[1:]),
     ]
-    return first._replace(
+    why = Phrase("the devices {devices} failed one after the other", devices=listed(devices))
+    return why, first._replace(
         confidence=max(
             (device_finding.confidence for device_finding in device_findings),
             key=lambda confidence: (finding_rank(confidence), confidence == CAUSE_UNKNOWN),
         ),
-        title=Phrase("the devices {devices} failed one after the other", devices=listed(devices)),
         cause=Phrase.joined(causes),
         parts=tuple(
             _attributed_to(part, device_finding.resource)

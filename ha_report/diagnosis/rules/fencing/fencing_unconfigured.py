@@ -40,6 +40,7 @@ from ha_report.diagnosis.advice import (
     show_resource,
     turn_on_fencing,
 )
+from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline, ids_of, with_reason
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
@@ -102,7 +103,9 @@ def fencing_unconfigured(data: ClusterData) -> Iterator[Finding]:
         if stopped and are_all_stopped and not any(is_disabled_or_unmanaged(data, name) for name in stopped):
             yield _nothing_starts_finding(data, stopped, proof)
         elif failures(data) and (warning := pcs_no_device_warning(data)):
-            yield _no_device_finding(data, warning)._replace(severity="warning")
+            yield _no_device_draft(data, warning)._replace(
+                severity="warning", title=Phrase("Fencing is on, but no fence device is configured")
+            )
 
 
 def _no_device_evidence(data: ClusterData) -> tuple[Evidence, ...] | None:
@@ -137,6 +140,7 @@ def _past_failure_finding(data: ClusterData, fencing: Fencing, proof: tuple[Evid
         confidence=CERTAIN if would_fail else CAUSE_UNKNOWN,
         title=headline(data, failed, Phrase("no fence device was available")),
         cause=Phrase.joined(_cause_sentences([], unusable)),
+        open_question=None if would_fail else WHAT_LED_TO_IT,
         node=fencing.node,
         time=utc(fencing.begin_us),
         evidence=merge_evidence(
@@ -192,6 +196,7 @@ def _cannot_fence_finding(
         claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(data, node))),
         cause=Phrase.joined(_cause_sentences(ineligible, unusable)),
         parts=tuple(parts),
+        open_question=WHAT_LED_TO_IT if confidence == CAUSE_UNKNOWN else None,
         node=node,
         time=utc(time_us),
         evidence=merge_evidence(
@@ -245,10 +250,9 @@ def _remedy(data: ClusterData, *, has_no_devices: bool) -> Iterator[str]:
 def _fencing_off_finding(data: ClusterData, lost: list[Departure]) -> Finding:
     absences = [episodes(data)[departure].fact for departure in lost]
     loss = describe_start(data, [fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
-    finding = Finding(
+    draft = Finding(
         severity="warning",
         confidence=CERTAIN,
-        title=Phrase("{loss}, and fencing is off: resources may have run on two nodes at once", loss=loss),
         claim=Claim(stated=ids_of(*absences)),
         cause=Phrase(
             "Without fencing, the cluster assumes that a lost node runs nothing. But a node that only lost its"
@@ -262,13 +266,15 @@ def _fencing_off_finding(data: ClusterData, lost: list[Departure]) -> Finding:
         references=("Pacemaker Explained: fencing",),
     )
     if fencing_is_off(data):
-        return finding
+        return draft._replace(
+            title=Phrase("{loss}, and fencing is off: resources may have run on two nodes at once", loss=loss)
+        )
     title = Phrase("{loss} while fencing was off: resources may have run on two nodes at once", loss=loss)
-    return finding._replace(title=title, evidence=quotes(data, lost[0].reports[:1]), remedy=(), verify=())
+    return draft._replace(title=title, evidence=quotes(data, lost[0].reports[:1]), remedy=(), verify=())
 
 
 def _nothing_starts_finding(data: ClusterData, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
-    return _no_device_finding(data, proof)._replace(
+    return _no_device_draft(data, proof)._replace(
         title=with_reason(
             not_started_clause(data, stopped), Phrase("fencing is on, and no fence device is configured")
         ),
@@ -277,11 +283,10 @@ def _nothing_starts_finding(data: ClusterData, stopped: list[str], proof: tuple[
     )
 
 
-def _no_device_finding(data: ClusterData, proof: tuple[Evidence, ...]) -> Finding:
+def _no_device_draft(data: ClusterData, proof: tuple[Evidence, ...]) -> Finding:
     source = property_source(data, "fencing-enabled", "stonith-enabled")
     return Finding(
         confidence=LIKELY,
-        title=Phrase("Fencing is on, but no fence device is configured"),
         cause=Phrase(
             "With stonith-enabled=true, which is the default, the cluster starts nothing until a fence device is"
             " defined."

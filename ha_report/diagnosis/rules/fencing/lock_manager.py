@@ -31,7 +31,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.facts.of_failures import failed_facts
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Claim, Finding
+from ha_report.results.finding import Aspect, Basis, Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -81,7 +81,10 @@ def lock_manager_findings(data: ClusterData, no_device_evidence: tuple[Evidence,
             " manager does not start, or waits for a fencing that never comes."
         ),
         parts=tuple(fact_parts(data, (failed_facts(data)[failure] for failure in client_failures), Aspect.IMPACT)),
-        claim=Claim(facts=ids_of(*(failed_facts(data)[failure] for failure in (*failed, *client_failures)))),
+        claim=Claim(
+            basis=Basis.CONFIRMED if refused and fencing_is_off(data) else Basis.STATED,
+            facts=ids_of(*(failed_facts(data)[failure] for failure in (*failed, *client_failures))),
+        ),
         resource=names[0],
         time=utc(failed[0].time_us),
         evidence=merge_evidence(

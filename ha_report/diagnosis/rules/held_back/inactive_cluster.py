@@ -315,6 +315,7 @@ def _waiting_node_findings(data: ClusterData) -> Iterator[Finding]:
                 votes=event.value or "?",
                 expected=event.reason or "?",
             ),
+            open_question=Phrase("why the others are missing is not known"),
             node=node,
             claim=Claim(includes_quorum=True),
             time=utc(event.time_us),

@@ -160,7 +160,10 @@ def _merge_notices(data: ClusterData, disabled: list[Finding]) -> list[Finding]:
         return disabled
     names = tuple(name for finding in notices for name in finding.claim.resources)
     commands = (step for finding in notices for step in finding.remedy[1:])
-    combined = notices[0]._replace(
+    combined = Finding(
+        severity="notice",
+        confidence=CERTAIN,
+        resource=notices[0].resource,
         title=Phrase("{state} because target-role is Stopped", state=stopped_clause(data, names)),
         cause=Phrase("An administrator stopped them; nothing failed."),
         evidence=tuple(line for finding in notices for line in finding.evidence),

@@ -7,14 +7,19 @@ from ha_report.cluster.config.lookups import TRUE, properties_of, property_sourc
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.advice import watch
+from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.history.downtime import downtime
-from ha_report.knowledge.confidence import CERTAIN, Confidence
+from ha_report.history.last_state import is_down_now
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
-from ha_report.results.finding import Claim, Finding
+from ha_report.results.finding import Basis, Claim, Finding
 from ha_report.times import utc
+from ha_report.troubles.model import Trouble, TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed
 
 
@@ -34,12 +39,19 @@ def not_started_finding(
     node: str | None = None,
     confidence: Confidence = CERTAIN,
     lacks_quorum: bool = False,
+    is_explained: bool = True,
 ) -> Finding:
     """Return the finding "vip and app are not started: ..."."""
-    return Finding(
+    offer = Cause(
+        kind=CauseKind.STATE,
+        basis=_basis(data, names, evidence, confidence) if is_explained else Basis.NONE,
         confidence=confidence,
-        title=_headline(data, names, why),
-        cause=cause,
+        clause=why,
+        details=cause,
+        headline=_headline(data, names, why),
+        open_question=WHAT_LED_TO_IT if is_explained else None,
+    )
+    draft = Finding(
         resource=names[0],
         claim=Claim(resources=tuple(names), includes_quorum=lacks_quorum),
         node=node,
@@ -48,6 +60,16 @@ def not_started_finding(
         remedy=remedy,
         verify=(watch(data),),
     )
+    trouble = Trouble(TroubleKind.REFUSED_START, names[0], node)
+    return investigate_draft(data, offer, draft, trouble, FindingFrame())
+
+
+def _basis(data: ClusterData, names: Sequence[str], evidence: Sequence[Evidence], confidence: Confidence) -> Basis:
+    """An obstacle is confirmed if lines prove it, and a status agrees that the resources are down."""
+    if confidence == CAUSE_UNKNOWN:
+        return Basis.NONE
+    is_seen_down = bool(data.snapshots) and all(is_down_now(data, name) for name in names)
+    return Basis.CONFIRMED if confidence == CERTAIN and evidence and is_seen_down else Basis.STATED
 
 
 def _headline(data: ClusterData, names: Sequence[str], why: str) -> str:

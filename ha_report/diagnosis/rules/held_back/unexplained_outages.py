@@ -40,5 +40,5 @@ def _no_obstacle_finding(data: ClusterData, names: list[str]) -> Finding:
     why = Phrase("the start is still pending") if is_planned else Phrase("the reason is not known")
     proof = quotes(data, resource_location(data, names[0]).sources[:1])
     steps = Phrase("Check what the cluster plans, and each node's score:"), show_scores(data)
-    finding = not_started_finding(data, names, why, "", proof, steps, confidence=LIKELY)
+    finding = not_started_finding(data, names, why, "", proof, steps, confidence=LIKELY, is_explained=False)
     return finding._replace(severity="warning", claim=finding.claim._replace(depth=Depth.STATE))

@@ -13,6 +13,7 @@ from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.nodes.ended_units import is_about_other_unit
 from ha_report.cluster.nodes.fencing import fencing_succeeded
 from ha_report.diagnosis.advice import clear_bans
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.pasted_lines import is_at_the_end
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.claim_subjects import has_only_notices
@@ -31,7 +32,7 @@ from ha_report.knowledge.base import event_symptoms
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.pasted_text import pasted_text
-from ha_report.results.finding import Finding
+from ha_report.results.finding import Basis, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
@@ -127,9 +128,9 @@ def _matches_symptom(symptom: Symptom, event: Event) -> bool:
 def _finding(data: ClusterData, symptom: Symptom, events: list[Event], frame: FindingFrame) -> Finding:
     event = events[0]._replace(node=None) if is_about_unnamed_dc(events[0]) else events[0]
     names = {name: str(value) for name in _PLACEHOLDER_FIELDS if (value := getattr(event, name))}
+    offer = Cause(kind=CauseKind.RULE, basis=Basis.NONE, confidence=LIKELY, clause="")
     draft = Finding(
         severity=symptom.severity,
-        confidence=LIKELY,
         node=event.node,
         resource=event.resource,
         time=utc(event.time_us),
@@ -137,7 +138,7 @@ def _finding(data: ClusterData, symptom: Symptom, events: list[Event], frame: Fi
     )
     trouble = from_failures.trouble_of_reports(data, TroubleKind.MESSAGE, events[:_MAX_QUOTED], names)
     match = FoundSymptom(symptom, {}, agent_known=False, message=event.text)
-    finding = investigate_draft(data, draft, trouble, frame, match)
+    finding = investigate_draft(data, offer, draft, trouble, frame, match)
     if symptom.event == "cannot-run":
         return _with_leftover_constraints(data, finding)
     return finding

@@ -9,6 +9,7 @@ from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, cluster_events, quo
 from ha_report.cluster.model.core import Event, Evidence, Source, base_name
 from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent
 from ha_report.cluster.operations.reported_failures import controller_operation_events
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import explains, symptom_of
 from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
@@ -32,7 +33,7 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
 from ha_report.logs.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.logs.lines.message_form import bare_message, is_complaint
 from ha_report.logs.lines.pasted_text import pasted_text
-from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles.model import NO_RESOURCE, Trouble, TroubleKind
@@ -309,11 +310,13 @@ def _error_count_parts(error_groups: list[_ErrorGroup]) -> Iterator[Part]:
 
 def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: PastedLine) -> Finding:
     """Return the finding for an error that matches an agent's symptom, although no failed operation is known."""
-    draft = Finding(confidence=LIKELY, node=line.node, evidence=quotes(data, [line.source]))
+    offer = Cause(kind=CauseKind.RULE, basis=Basis.NONE, confidence=LIKELY, clause="")
+    draft = Finding(node=line.node, evidence=quotes(data, [line.source]))
     writer = _writer_label(line, Phrase("A service"))
     frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
     return investigate_draft(
         data,
+        offer,
         draft,
         Trouble(TroubleKind.MESSAGE, NO_RESOURCE, line.node),
         frame,

@@ -184,7 +184,7 @@ def _lost_token_finding(data: ClusterData, silence: Silence) -> Finding:
     unknown = Part(Aspect.OPEN, Phrase("These files do not show which node it was, or whether it came back."))
     finding = Finding(
         confidence=LIKELY,
-        title=title,
+        title=Phrase("{title}: {why}", title=title, why=card.fault) if card else title,
         node=event.writer,
         time=utc(event.time_us),
         evidence=quotes(data, [event]),
@@ -195,7 +195,6 @@ def _lost_token_finding(data: ClusterData, silence: Silence) -> Finding:
     if not card:
         return finding._replace(parts=(*token_timeout_parts(data, event.writer), *finding.parts))
     return finding._replace(
-        title=Phrase("{title}: {why}", title=title, why=card.fault),
         evidence=merge_evidence(card.lines, finding.evidence),
         remedy=(*card.remedy, *finding.remedy),
     )

@@ -23,6 +23,7 @@ from ha_report.cluster.operations.folded_failures import failures, result_lines
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import journal, lost_node_steps, watch
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
+from ha_report.diagnosis.causes.cause import WHO_STOPPED_IT, Cause, CauseKind
 from ha_report.diagnosis.causes.node_causes import suspect_of_loss
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.findings.from_cause import investigate_draft
@@ -40,10 +41,12 @@ from ha_report.history.last_state import is_node_up
 from ha_report.history.reboot_causes import ShutdownKind
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import trouble_of_reports
 from ha_report.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.fencing_reasons import REQUESTED, reason_for_fencing
 from ha_report.wording.statements import describe_start
 
@@ -89,12 +92,27 @@ def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
     suspect = None if is_machine_fault else suspect_of_loss(data, [node], noticed_us)
     if suspect:
         frame = frame._replace(occasion=suspect.clause)
-        if draft.claim.is_cause_unknown:  # what was done says more than the list of usual causes
-            draft = draft._replace(title=loss_headline(data, episode.fact, None))
-    finding = investigate_draft(data, draft, trouble_of_episode(data, episode), frame)
+    offer = _offer(data, episode, has_suspect=suspect is not None)
+    finding = investigate_draft(data, offer, draft, trouble_of_episode(data, episode), frame)
     if suspect:
         finding = finding._replace(parts=(*finding.parts, *suspect.parts), remedy=(*suspect.steps, *finding.remedy))
     return finding if _is_unclean(episode) else finding._replace(confidence=LIKELY)
+
+
+def _offer(data: ClusterData, episode: Episode, *, has_suspect: bool) -> Cause:
+    """Return what the way in which a node left says by itself."""
+    has_left = episode.departure.kind == "left"
+    if has_suspect and not has_left:  # what was done says more than the list of usual causes
+        clause = loss_headline(data, episode.fact, None)
+    else:
+        clause = _title(data, episode, None if episode.fenced else quorum_lost_in(data, episode))
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.STATED if has_left and not _is_unclean(episode) else Basis.NONE,
+        confidence=CAUSE_UNKNOWN if _is_unclean(episode) else LIKELY,
+        clause=clause,
+        open_question=WHO_STOPPED_IT if _orderly_leave(data, episode) else None,
+    )
 
 
 def _draft(data: ClusterData, episode: Episode) -> Finding:
@@ -105,8 +123,6 @@ def _draft(data: ClusterData, episode: Episode) -> Finding:
     results = [fencing.results[0] for fencing in absence.fencings[:1]] if absence else []
     return Finding(
         severity=_severity(episode),
-        confidence=CAUSE_UNKNOWN if _is_unclean(episode) else LIKELY,
-        title=_title(data, episode, quorum),
         resource=episode.node if remote else None,
         node=name_if_known(episode.node),
         time=utc(departure.time_us),
@@ -250,11 +266,15 @@ def _fenced_finding(data: ClusterData, episode: Episode) -> Finding:
         fact = fact_of_fencing(data, episode.fenced)
     if by_hand or is_from_stonith_admin:
         step = Phrase("If this was intended, there is nothing to do.")
-    return Finding(
-        severity="notice" if by_hand else "error",
+    offer = Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED if reason or is_from_stonith_admin else Basis.NONE,
         confidence=CERTAIN if reason else LIKELY,
-        title=headline(data, fact, reason),
-        cause=_BY_STONITH_ADMIN if is_from_stonith_admin else "",
+        clause=headline(data, fact, reason),
+        details=_BY_STONITH_ADMIN if is_from_stonith_admin else "",
+    )
+    draft = Finding(
+        severity="notice" if by_hand else "error",
         node=episode.node,
         time=utc(departure.time_us),
         evidence=quotes(data, [*departure.proof[:2], departure.reports[0], *fact.sources, decision]),
@@ -263,3 +283,5 @@ def _fenced_finding(data: ClusterData, episode: Episode) -> Finding:
             depth=Depth.CAUSE if reason or is_from_stonith_admin else Depth.FAILURE, facts=ids_of(fact, episode.fact)
         ),
     )
+    trouble = trouble_of_reports(data, TroubleKind.LOST_NODE, [line or departure.reports[0]], {"node": episode.node})
+    return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, data, fact)))

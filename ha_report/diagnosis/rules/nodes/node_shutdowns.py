@@ -65,7 +65,6 @@ def _shutdown_finding(data: ClusterData, episode: Episode) -> Finding:
     draft = Finding(
         severity="notice",
         confidence=CERTAIN if trouble.request else LIKELY,
-        title=headline(data, fact),
         node=episode.node,
         time=utc(departure.proof[0].time_us),
         evidence=quotes(data, [*sources, *departure.proof[:4], departure.reports[0]]),

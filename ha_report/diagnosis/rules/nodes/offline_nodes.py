@@ -129,10 +129,9 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     else:
         depth = Depth.STATE
     loss = Fact(FactKind.ABSENT, Bounds(), None, node=name, how=Onset.LOST.value)  # its lines have no times
-    finding = Finding(
+    draft = Finding(
         severity="warning",
         confidence=LIKELY if lost else POSSIBLE,
-        title=headline(data, loss) if lost else offline_clause(data, [name]),
         parts=() if stopped or unclean_leaves else (Part(Aspect.OPEN, unknown),),
         claim=Claim(
             depth=depth,
@@ -150,14 +149,14 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     if stopped:
         title = Phrase("The cluster was stopped on {name}", name=name)
         cause = Phrase("Its own log shows the cluster daemons shutting down.")
-        return finding._replace(
+        return draft._replace(
             severity="error" if unclean_leaves else "notice", confidence=CERTAIN, title=title, cause=cause
         )
     if not unclean_leaves:
-        return finding
+        return draft._replace(title=headline(data, loss) if lost else offline_clause(data, [name]))
     title = headline(data, loss, Phrase("it crashed, froze, or lost power or its network"))
     cause = Phrase("It did not send the leave message that a node sends when it shuts down.")
-    return finding._replace(severity="error", confidence=CAUSE_UNKNOWN, title=title, cause=cause)
+    return draft._replace(severity="error", confidence=CAUSE_UNKNOWN, title=title, cause=cause)
 
 
 def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> Finding:

@@ -9,6 +9,7 @@ from ha_report.cluster.nodes.boots import Boot
 from ha_report.cluster.nodes.daemon_deaths import causing_death
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin, unexplained_reset_steps
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, with_reason
 from ha_report.diagnosis.findings.from_cause import investigate_draft
@@ -35,7 +36,7 @@ from ha_report.history.remaining_effects import NodeOutsideCluster, outside_clus
 from ha_report.history.service_state import down_resources
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.system_log import system_lines, without_header
-from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles.from_lost_nodes import trouble_of_boot
@@ -95,7 +96,6 @@ def _requested_reboot_finding(data: ClusterData, end: BootEnd) -> Finding:
     draft = Finding(
         severity="notice",
         confidence=CERTAIN,
-        title=headline(data, fact),
         node=end.boot.node,
         time=utc(end.time_us),
         evidence=quotes(data, end.sources),
@@ -115,10 +115,9 @@ def _unplanned_reboot_finding(data: ClusterData, end: BootEnd, severity: str) ->
         why = Phrase("it crashed, was reset or lost power")
     else:
         why = Phrase("it went down as a cluster member")
+    offer = Cause(kind=CauseKind.RULE, basis=Basis.NONE, confidence=CAUSE_UNKNOWN, clause=frame.title_for(why))
     draft = Finding(
         severity=severity if has_last_lines else "warning",
-        confidence=CAUSE_UNKNOWN,
-        title=frame.title_for(why),
         parts=(abrupt_log_end_part(data, end), *no_rejoin_parts(data, end)),
         node=node,
         time=utc(end.time_us),
@@ -132,7 +131,7 @@ def _unplanned_reboot_finding(data: ClusterData, end: BootEnd, severity: str) ->
             trouble_id=fact_of_boot(data, end.boot).id,
         ),
     )
-    return investigate_draft(data, draft, trouble_of_boot(end), frame)
+    return investigate_draft(data, offer, draft, trouble_of_boot(end), frame)
 
 
 @rule("node-outside", until_node_returns=True)

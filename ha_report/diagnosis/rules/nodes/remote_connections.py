@@ -11,13 +11,14 @@ from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.remote_nodes import failed_machine_of
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import cluster_daemons
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.logs.lines.citations import cite
 from ha_report.logs.lines.message_form import bare_message
-from ha_report.results.finding import Aspect, Claim, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
@@ -31,7 +32,7 @@ def remote_connection_failed(data: ClusterData) -> Iterator[Finding]:
             yield finding_from(data, group, _conclusion(data, group))
 
 
-def _conclusion(data: ClusterData, group: list[Failure]) -> Finding:
+def _conclusion(data: ClusterData, group: list[Failure]) -> Cause:
     first, node = group[0], group[0].resource
     hosted_resources = [state.id for state in data.resources if state.node == node and state.failed]
     error_events = [problem.events[0] for problem in daemon_problems(data) if problem.symptom.id.startswith("remote-")]
@@ -57,15 +58,17 @@ def _conclusion(data: ClusterData, group: list[Failure]) -> Finding:
         title = Phrase("The cluster cannot connect to the remote node {node}", node=node)
     else:
         title = Phrase("The cluster lost its connection to the remote node {node}", node=node)
-    return Finding(
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED if error_events else Basis.NONE,
         confidence=LIKELY if error_events else CAUSE_UNKNOWN,
-        title=title,
-        cause=Phrase(
+        clause=title,
+        details=Phrase(
             "pacemaker-remoted is not running there, the machine is down, TCP port 3121 is blocked, or the"
             " keys in /etc/pacemaker/authkey differ."
         ),
         parts=tuple(parts),
-        remedy=(
+        fix=(
             Phrase(
                 "Check on {node} whether the service is running and listening, and compare its key with the cluster's:",
                 node=node,
@@ -76,4 +79,5 @@ def _conclusion(data: ClusterData, group: list[Failure]) -> Finding:
             *cleanup_steps(data, group),
         ),
         claim=Claim(resources=tuple(hosted_resources)),
+        headline=title,
     )

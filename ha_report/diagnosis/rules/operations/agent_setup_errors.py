@@ -33,6 +33,7 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.causes.address_attempts import attempt_of
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.preceding_events import failures_caused_by_disconnection
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
@@ -40,7 +41,7 @@ from ha_report.diagnosis.rules.operations.silent_agents import not_installed_par
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, required_programs_text
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
@@ -84,12 +85,12 @@ def agent_missing(data: ClusterData) -> Iterator[Finding]:
     ):
         not_executable = [failure for failure in failures if _is_not_executable(failure)]
         if not_executable:
-            yield from findings_on(data, not_executable, partial(_not_executable_finding, data))
+            yield from findings_on(data, not_executable, partial(_not_executable_cause, data))
         missing = [failure for failure in failures if failure not in not_executable]
         harmless = [failure for failure in missing if is_harmless_probe_failure(data, failure)]
         for part in (harmless, [failure for failure in missing if failure not in harmless]):
             if part:
-                yield from findings_on(data, part, partial(_not_installed_finding, data))
+                yield from findings_on(data, part, partial(_not_installed_cause, data))
 
 
 def _is_not_installed(failure: Failure) -> bool:
@@ -112,19 +113,21 @@ def _is_not_executable(failure: Failure) -> bool:
     )
 
 
-def _not_executable_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+def _not_executable_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
     path = _agent_path(first.agent)
-    return Finding(
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.STATED,
         confidence=CERTAIN,
-        title=Phrase("the agent {agent} cannot be executed", agent=first.agent or Phrase("of this resource")),
-        cause=Phrase(
+        clause=Phrase("the agent {agent} cannot be executed", agent=first.agent or Phrase("of this resource")),
+        details=Phrase(
             "The agent's file exists on {nodes}, but cannot be executed. Its permissions are wrong, its file"
             " system is mounted noexec, or the interpreter in its first line is missing. The resource may still"
             " be running.",
             nodes=nodes,
         ),
-        remedy=(
+        fix=(
             Phrase(
                 "Check the file and its interpreter on {nodes}, and compare with a node where the agent works:",
                 nodes=nodes,
@@ -149,7 +152,7 @@ def _agent_path(agent: str | None) -> str:
     return "/usr/lib/ocf/resource.d/PROVIDER/AGENT"
 
 
-def _not_installed_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+def _not_installed_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
     lines = [event for failure in failures for event in lines_of_agent(data, failure)]
     absence = next(
@@ -200,13 +203,15 @@ def _not_installed_finding(data: ClusterData, failures: list[Failure]) -> Findin
         remedy += diagnostic_steps(data, first.resource, first.node, first.time_us)
     elif not no_such_agent:
         remedy += _install_steps(first, nodes)
-    return Finding(
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.STATED,
         confidence=CERTAIN if (absent or no_agent) and not has_other_reason else LIKELY,
-        title=absent or clause,
-        cause=cause,
+        clause=absent or clause,
+        details=cause,
         parts=tuple(parts),
         evidence=quotes(data, tuple(event for event in lines if _MISSING_PROGRAM.search(agent_message(event)))[:2]),
-        remedy=(*remedy, *cleanup_steps(data, failures)),
+        fix=(*remedy, *cleanup_steps(data, failures)),
         verify=(*validate(data, first.resource), watch(data)),
         references=("OCF resource agent API: 5, OCF_ERR_INSTALLED, is a hard error on that node",),
     )
@@ -271,7 +276,7 @@ def agent_misconfigured(data: ClusterData) -> Iterator[Finding]:
     rc 6 (not configured) is fatal for the whole cluster, rc 2 (invalid parameter) on that node.
     """
     for failures in related_failures(data, partial(_is_misconfigured, data), whole=True):
-        yield from findings_on(data, failures, partial(_misconfigured_finding, data))
+        yield from findings_on(data, failures, partial(_misconfigured_cause, data))
 
 
 def _is_misconfigured(data: ClusterData, failure: Failure) -> bool:
@@ -317,7 +322,7 @@ def _mentioned_parameter(text: str, parameters: Mapping[str, str] | None) -> tup
     return None
 
 
-def _misconfigured_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+def _misconfigured_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     parameter = _wrong_parameter(data, first)
     reason = reported_reason(data, first)
@@ -348,12 +353,14 @@ def _misconfigured_finding(data: ClusterData, failures: list[Failure]) -> Findin
     cause = ""
     if parameter or not reason:
         cause = Phrase("{agent|The agent} rejects its parameters.", agent=first.agent)
-    return Finding(
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.STATED,
         confidence=confidence,
-        title=fault,
-        cause=cause,
+        clause=fault,
+        details=cause,
         evidence=quotes(data, [source]),
-        remedy=(
+        fix=(
             *_correction_steps(data, first.resource, name, reason or ""),
             CLEAN_UP,
             cleanup(data, first.resource, None),

@@ -10,7 +10,6 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.ip_addresses import is_link_down
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.operations.failure_wording import (
-    failure_title,
     on_nodes_phrase,
     reported_reason,
     return_code_text,
@@ -21,6 +20,7 @@ from ha_report.cluster.operations.stale_failures import stale_failures
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, STOP_AFTER_DEMOTE
 from ha_report.diagnosis.advice import diagnostic_steps, reprobe_command, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.claim_subjects import explained_failures
@@ -130,24 +130,26 @@ def monitor_failed(data: ClusterData) -> Iterator[Finding]:
         if group[0].rc == OcfRc.NOT_RUNNING:
             continue
         if group[0].operation == "asyncmon":
-            yield finding_from(data, group, _manually_failed_finding(data, group))
+            yield finding_from(data, group, _manual_failure_cause(data, group))
             continue
         if not any(reported_reason(data, failure) for failure in group) and group[0].rc in _WRONG_ROLE_RCS:
-            yield finding_from(data, group, _wrong_role_finding(data, group))
+            yield finding_from(data, group, _wrong_role_cause(data, group))
         elif any(reported_reason(data, failure) or ("monitor", failure.rc) in _STATE_CLAUSES for failure in group):
             yield from _findings(data, group)
 
 
-def _wrong_role_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+def _wrong_role_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     """Return the conclusion that an instance runs, but not in the role that the cluster gave it."""
     first = failures[0]
-    return Finding(
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=LIKELY,
-        title=failure_title(failures, _STATE_CLAUSES["monitor", first.rc]),
-        cause=Phrase(
+        clause=_STATE_CLAUSES["monitor", first.rc],
+        details=Phrase(
             "It works, but its role was changed outside the cluster. Alternatively, it was already running in this role when the cluster started, and the probe did not detect that. The cluster treats this as a failure and restarts it, which interrupts the service."
         ),
-        remedy=(
+        fix=(
             Phrase("Check where it is promoted now:"),
             watch(data),
             Phrase(
@@ -160,22 +162,25 @@ def _wrong_role_finding(data: ClusterData, failures: list[Failure]) -> Finding:
     )
 
 
-def _manually_failed_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+def _manual_failure_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     """Return the conclusion that somebody declared a resource failed: only crm_resource --fail writes asyncmon."""
-    return Finding(
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=LIKELY,
-        title=Phrase(
-            "{resource} was declared failed by hand{where} (crm_resource --fail)",
-            resource=failures[0].resource,
-            where=on_nodes_phrase(failures),
-        ),
-        cause=Phrase(
+        clause="crm_resource --fail",
+        details=Phrase(
             "asyncmon is not an agent operation. The cluster records it when an administrator or another program"
             " reports a failure."
         ),
-        remedy=(
+        fix=(
             Phrase("If this was a test, clean up:"),
             *cleanup_commands(data, failures),
+        ),
+        headline=Phrase(
+            "{resource} was declared failed by hand{where} (crm_resource --fail)",
+            resource=failures[0].resource,
+            where=on_nodes_phrase(failures),
         ),
     )
 
@@ -209,7 +214,7 @@ def _findings(data: ClusterData, failures: list[Failure], *, is_last_resort: boo
     return findings_on(data, failures, conclude, partial(_follow_up_failures, data))
 
 
-def _conclusion(data: ClusterData, failures: list[Failure], *, is_last_resort: bool) -> Finding:
+def _conclusion(data: ClusterData, failures: list[Failure], *, is_last_resort: bool) -> Cause:
     """Return the conclusion that follows from the return code and the exit reason alone."""
     first = failures[0]
     reason = next((words for failure in failures if (words := reported_reason(data, failure))), None)
@@ -239,13 +244,15 @@ def _conclusion(data: ClusterData, failures: list[Failure], *, is_last_resort: b
     if first.operation == "stop":
         verify = Phrase("The resource must be neither FAILED nor blocked:"), watch(data)
         reference = _ON_FAIL_REFERENCE
-    return Finding(
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.QUOTED if reason else basis,
         confidence=POSSIBLE if is_guess else _confidence(first, reason),
-        title=clause or _result_clause(first),
-        cause=cause,
+        clause=clause or _result_clause(first),
+        details=cause,
         parts=tuple(simultaneous_failure_parts(data, first)) if is_unexplained else (),
-        claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE, basis=Basis.QUOTED if reason else basis),
-        remedy=tuple(remedy),
+        claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE),
+        fix=tuple(remedy),
         verify=verify,
         references=(reference,),
     )

@@ -8,13 +8,14 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.operations.haresources import FailedScript, failed_scripts, is_started_again
 from ha_report.diagnosis.advice import cluster_daemons, system
+from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.logs.lines.message_clarity import clarity, clearest_message
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
@@ -62,11 +63,11 @@ def _finding(data: ClusterData, failed: FailedScript) -> Finding:
         "Then have heartbeat start the resources again: restart it on {node}. This interrupts what runs there.",
         node=node,
     )
-    conclusion = _conclusion(data, failed, node)
-    remedy = conclusion.remedy
+    offer = _conclusion(data, failed, node)
+    remedy = offer.fix
     if "resource-script-not-compliant" not in kinds:
         remedy += (restart,)
-    draft = conclusion._replace(
+    draft = Finding(
         parts=(Part(Aspect.MEANING, gave_up),) if "resources-given-up" in kinds else (),
         node=failed.node,
         time=utc(failed.first.time_us),
@@ -74,32 +75,32 @@ def _finding(data: ClusterData, failed: FailedScript) -> Finding:
         remedy=remedy,
         verify=(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),
     )
-    if conclusion.confidence == CERTAIN or not failed.complaints:
-        return draft
     trouble = from_failures.trouble_of_reports(
-        data, TroubleKind.OPERATION, failed.complaints, {"resource": failed.name}, failed.name
+        data, TroubleKind.OPERATION, failed.complaints or failed.results, {"resource": failed.name}, failed.name
     )
     frame = FindingFrame(
         lambda why: Phrase("{what} failed on {node}: {reason}", what=_describe_resource(failed), node=node, reason=why)
     )
-    finding = investigate_draft(data, draft, trouble, frame)
+    finding = investigate_draft(data, offer, draft, trouble, frame)
     return finding._replace(remedy=draft.remedy, verify=draft.verify)
 
 
-def _conclusion(data: ClusterData, failed: FailedScript, node: str) -> Finding:
+def _conclusion(data: ClusterData, failed: FailedScript, node: str) -> Cause:
     """Return why a script failed."""
     if missing := next(filter(None, (_MISSING.search(event.text) for event in failed.complaints)), None):
-        return _missing_program_finding(
+        return _missing_program_cause(
             _describe_resource(failed), node, (missing["agent"] or missing["shell"]).rpartition("/")[2]
         )
     if any(_NO_SCRIPT in event.text for event in failed.results):
-        return Finding(
+        return Cause(
+            kind=CauseKind.STATE,
+            basis=Basis.STATED,
             confidence=CERTAIN,
-            title=Phrase("The resource script {script} is not installed on {node}", script=failed.name, node=node),
-            cause=Phrase(
+            clause=Phrase("The resource script {script} is not installed on {node}", script=failed.name, node=node),
+            details=Phrase(
                 "haresources names it, but neither /etc/ha.d/resource.d nor /etc/init.d has a script of that name."
             ),
-            remedy=(
+            fix=(
                 Phrase("Compare the names with the scripts on {node}:", node=node),
                 cluster_daemons.HEARTBEAT_RESOURCES,
                 cluster_daemons.HEARTBEAT_SCRIPTS,
@@ -107,8 +108,8 @@ def _conclusion(data: ClusterData, failed: FailedScript, node: str) -> Finding:
             ),
         )
     if any(event.kind == "resource-script-not-compliant" for event in failed.results):
-        return _non_lsb_stop_finding(data, failed, node)
-    return _generic_finding(data, failed, node)
+        return _non_lsb_stop_cause(data, failed, node)
+    return _generic_cause(data, failed, node)
 
 
 def _script_output(data: ClusterData, failed: FailedScript) -> list[str]:
@@ -118,21 +119,23 @@ def _script_output(data: ClusterData, failed: FailedScript) -> list[str]:
     return [line.text.strip() for line in lines if clarity(line.text) or "usage" in line.text.lower()][::-1]
 
 
-def _non_lsb_stop_finding(data: ClusterData, failed: FailedScript, node: str) -> Finding:
-    """Return the finding for a script that fails to stop an already stopped service, which LSB forbids."""
-    finding = Finding(
+def _non_lsb_stop_cause(data: ClusterData, failed: FailedScript, node: str) -> Cause:
+    """Return the cause of a script that fails to stop an already stopped service, which LSB forbids."""
+    offer = Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=CERTAIN,
-        title=Phrase(
+        clause=Phrase(
             "The script {script} on {node} returned an error when it was asked to stop, though {script} was already stopped",
             script=failed.name,
             node=node,
         ),
-        cause=Phrase(
+        details=Phrase(
             "LSB requires a stop to return 0 even when nothing is running. heartbeat then found {script} stopped, and"
             " continued. When a stop really fails, it reboots the machine.",
             script=failed.name,
         ),
-        remedy=(
+        fix=(
             Phrase(
                 "Correct the script so that a stop returns 0 when nothing is running. Test it only while {script} is"
                 " stopped on {node}, as it would interrupt the service. This must print 0:",
@@ -143,10 +146,8 @@ def _non_lsb_stop_finding(data: ClusterData, failed: FailedScript, node: str) ->
         ),
     )
     if is_started_again(data, failed):
-        return finding._replace(
-            remedy=(Phrase("Correct the script so that a stop returns 0 when nothing is running."),)
-        )
-    return finding
+        return offer._replace(fix=(Phrase("Correct the script so that a stop returns 0 when nothing is running."),))
+    return offer
 
 
 def _script_path(failed: FailedScript) -> str:
@@ -155,16 +156,18 @@ def _script_path(failed: FailedScript) -> str:
     return next(paths, None) or f"/etc/ha.d/resource.d/{failed.name}"
 
 
-def _missing_program_finding(resource: str, node: str, program: str) -> Finding:
-    return Finding(
+def _missing_program_cause(resource: str, node: str, program: str) -> Cause:
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=CERTAIN,
-        title=Phrase(
+        clause=Phrase(
             "{what} failed on {node}: the program {program} is not installed there",
             what=resource,
             node=node,
             program=program,
         ),
-        remedy=(
+        fix=(
             Phrase("Look for the program on {node}:", node=node),
             system.PROGRAM.fill(program=program),
             Phrase("Install the package {package|that provides it} on all nodes.", package=_PACKAGES.get(program)),
@@ -172,7 +175,7 @@ def _missing_program_finding(resource: str, node: str, program: str) -> Finding:
     )
 
 
-def _generic_finding(data: ClusterData, failed: FailedScript, node: str) -> Finding:
+def _generic_cause(data: ClusterData, failed: FailedScript, node: str) -> Cause:
     words = clearest_message([*(event.text for event in failed.complaints), *_script_output(data, failed)])
     code = next((event.rc for event in failed.results if event.rc is not None), None)
     reason = words or Phrase("its script returned code {code}", code=code)
@@ -182,10 +185,13 @@ def _generic_finding(data: ClusterData, failed: FailedScript, node: str) -> Find
         reason = Phrase("{reason} during its {operation}", reason=reason, operation=failed.operation)
     named = {"what": _describe_resource(failed), "node": node, "reason": reason}
     read_log = Phrase("Read the errors in the log on {node}, and fix what they report:", node=node)
-    return Finding(
-        title=Phrase("{what} failed on {node}: {reason}", **named),
-        remedy=(read_log, cluster_daemons.HEARTBEAT_LOG),
+    return Cause(
+        kind=CauseKind.RULE if failed.complaints else CauseKind.STATE,
+        basis=Basis.NONE,
+        clause=Phrase("{what} failed on {node}: {reason}", **named),
+        fix=(read_log, cluster_daemons.HEARTBEAT_LOG),
         confidence=CAUSE_UNKNOWN,
+        open_question=WHAT_LED_TO_IT if words else None,
     )
 
 

@@ -22,6 +22,7 @@ from ha_report.cluster.time_tolerances import START_SETTLED
 from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.advice.fixed_commands import system
 from ha_report.diagnosis.advice.resources import restart
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.equal_failures import series_ends_by_failure
@@ -136,16 +137,20 @@ def _finding(data: ClusterData, resource: str, runs: list[ShortRun]) -> Finding:
     if not leads_of(data, trouble):
         sentences.append(Phrase("Look for the reason in the service's own log, or in what it prints when it starts."))
         search += diagnostic_steps(data, resource, trouble.node, trouble.time_us)
-    draft = Finding(
+    offer = Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.NONE,
         confidence=CAUSE_UNKNOWN,
-        title=Phrase(
+        clause=Phrase(
             "{resource} exits within {seconds} s of each start: {count} times on {nodes}",
             resource=resource,
             seconds=max(run.seconds for run in runs),
             count=len(runs),
             nodes=nodes,
         ),
-        cause=Phrase.joined(sentences),
+        details=Phrase.joined(sentences),
+    )
+    draft = Finding(
         parts=(Part(Aspect.MEANING, expiry_note),) if expiry else (),
         claim=Claim(facts=ids_of(*(failed_facts(data)[failure] for failure in failures))),
         resource=resource,
@@ -159,7 +164,7 @@ def _finding(data: ClusterData, resource: str, runs: list[ShortRun]) -> Finding:
         remedy=(*search, *cleanup_steps(data, failures)),
     )
     frame = FindingFrame(partial(failure_title, failures), after=cleanup_steps(data, failures))
-    return investigate_draft(data, draft, trouble, frame)
+    return investigate_draft(data, offer, draft, trouble, frame)
 
 
 @rule("start-failed-unnoticed")

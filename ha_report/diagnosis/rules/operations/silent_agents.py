@@ -18,7 +18,6 @@ from ha_report.cluster.event_lookups import file_rank, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.operations.failure_wording import (
-    failure_title,
     on_nodes_phrase,
     reported_reason,
     return_code_text,
@@ -30,12 +29,13 @@ from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import FAILURES_TOGETHER
 from ha_report.diagnosis.advice import Command, diagnostic_steps, kernel_log, services, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
+from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.numerals import whole_number
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import abbreviated_list_of
 
@@ -55,7 +55,7 @@ def agent_killed(data: ClusterData) -> Iterator[Finding]:
     """
     for group in related_failures(data, lambda failure: _is_run_of_agent(failure) and bool(_kill_event(data, failure))):
         killed = [line for failure in group if (line := _kill_event(data, failure))]
-        yield finding_from(data, group, _killed_agent_finding(data, group, killed))
+        yield finding_from(data, group, _killed_agent_cause(data, group, killed))
 
 
 def _is_run_of_agent(failure: Failure) -> bool:
@@ -98,7 +98,7 @@ def _event_for_run(events: Sequence[Event], failure: Failure) -> Event | None:
     return min(results, key=lambda event: file_rank(event.file), default=None)
 
 
-def _killed_agent_finding(data: ClusterData, failures: list[Failure], killed: Sequence[Event]) -> Finding:
+def _killed_agent_cause(data: ClusterData, failures: list[Failure], killed: Sequence[Event]) -> Cause:
     first = failures[0]
     signal = killed[0].value if killed[0].kind == "agent-killed" else None
     if signal:
@@ -106,13 +106,16 @@ def _killed_agent_finding(data: ClusterData, failures: list[Failure], killed: Se
     else:
         clause = Phrase("its agent was killed by a signal")
     oom_kills = logged_with_result(data, first, "oom-kill")[:1]
-    return Finding(
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.NONE if signal else Basis.STATED,
         confidence=CAUSE_UNKNOWN if signal else LIKELY,
-        title=failure_title(failures, clause),
-        cause=Phrase.joined([_NO_RESULT_SENTENCE, *(_oom_sentence(event) for event in oom_kills)]),
+        clause=clause,
+        details=Phrase.joined([_NO_RESULT_SENTENCE, *(_oom_sentence(event) for event in oom_kills)]),
         evidence=quotes(data, (*killed, *oom_kills)),
-        remedy=(*_steps_to_find_killer(data, failures, oom_kills), *cleanup_steps(data, failures)),
+        fix=(*_steps_to_find_killer(data, failures, oom_kills), *cleanup_steps(data, failures)),
         references=("Pacemaker: a signal that ends an agent counts as an answer of 1 (error)",),
+        open_question=WHAT_LED_TO_IT,
     )
 
 
@@ -145,7 +148,7 @@ def agent_silent(data: ClusterData) -> Iterator[Finding]:
     and no lines were dropped at that time.
     """
     for group in related_failures(data, partial(_is_silent, data)):
-        yield from findings_on(data, group, partial(_silent_agent_finding, data))
+        yield from findings_on(data, group, partial(_silent_agent_cause, data))
 
 
 def _is_silent(data: ClusterData, failure: Failure) -> bool:
@@ -163,18 +166,19 @@ def _run_end_event(data: ClusterData, failure: Failure) -> Event | None:
     return _event_for_run(logged_with_result(data, failure, "operation-ended"), failure)
 
 
-def _silent_agent_finding(data: ClusterData, failures: list[Failure]) -> Finding:
+def _silent_agent_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     first, runs = failures[0], [run for failure in failures if (run := _run_end_event(data, failure))]
-    return Finding(
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.NONE,
         confidence=LIKELY,
-        title=Phrase("its agent returned {answer} without a message", answer=return_code_text(first)),
-        claim=Claim(basis=Basis.NONE),
-        cause=Phrase(
+        clause=Phrase("its agent returned {answer} without a message", answer=return_code_text(first)),
+        details=Phrase(
             "The executor's log shows the run{process}, but no message or output from the agent.",
             process=Phrase(" (process {pid})", pid=runs[0].value) if runs[0].value else "",
         ),
         evidence=quotes(data, runs),
-        remedy=(
+        fix=(
             *diagnostic_steps(data, first.resource, first.node, first.time_us),
             *cleanup_steps(data, failures),
         ),

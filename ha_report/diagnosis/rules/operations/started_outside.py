@@ -51,15 +51,9 @@ def _finding(data: ClusterData, running: FoundRunning) -> Finding:
         cause = Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes)
     twice = Phrase(", so it was active on two nodes") if running.active_twice_event is not None else ""
     remedy = _address_remedy(address, nodes) if is_address else _service_remedy(data, running, agent, nodes)
-    finding = Finding(
+    draft = Finding(
         severity="error" if running.active_twice_event is not None or running.is_on_several_nodes else "warning",
         confidence=confidence,
-        title=Phrase(
-            "{resource} was up on {nodes} before the cluster started it{twice}",
-            resource=running.resource,
-            nodes=nodes,
-            twice=twice,
-        ),
         cause=cause,
         parts=tuple(_parts(running, is_address=is_address)),
         resource=running.resource,
@@ -80,33 +74,40 @@ def _finding(data: ClusterData, running: FoundRunning) -> Finding:
     )
     blocked = [state.node for state in states_of(data, running.resource) if state.blocked and state.runs and state.node]
     if len(blocked) > 1:
-        return _as_blocked_finding(data, finding, running.resource, blocked)
-    return finding
+        return _as_blocked_finding(data, draft, running.resource, blocked)
+    return draft._replace(
+        title=Phrase(
+            "{resource} was up on {nodes} before the cluster started it{twice}",
+            resource=running.resource,
+            nodes=nodes,
+            twice=twice,
+        ),
+    )
 
 
-def _as_blocked_finding(data: ClusterData, finding: Finding, resource: str, nodes: list[str]) -> Finding:
+def _as_blocked_finding(data: ClusterData, draft: Finding, resource: str, nodes: list[str]) -> Finding:
     """Return the finding about a resource that still runs twice, as the cluster was told not to recover from that."""
-    return finding._replace(
+    return draft._replace(
         title=Phrase(
             "{state} at once, and the cluster leaves it that way (multiple-active=block)",
             state=running_clause(data, [resource], nodes),
         ),
-        cause=Phrase("It was started outside the cluster on {node}.", node=finding.node),
+        cause=Phrase("It was started outside the cluster on {node}.", node=draft.node),
         parts=(
             Part(
                 Aspect.MEANING,
                 Phrase("The cluster does not manage it while it runs on two nodes. Shared data can be damaged."),
             ),
         ),
-        evidence=(*finding.evidence, *status_line_of(data, resource, "blocked")),
+        evidence=(*draft.evidence, *status_line_of(data, resource, "blocked")),
         remedy=(
             Phrase(
                 "Stop it on {node} the same way it was started there. This interrupts whatever uses that instance."
                 " Then have the cluster probe it again:",
-                node=finding.node,
+                node=draft.node,
             ),
             reprobe_command(data, resource),
-            *finding.remedy,
+            *draft.remedy,
         ),
     )
 

@@ -21,7 +21,6 @@ from ha_report.cluster.config.ip_addresses import (
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Event, Evidence, OcfRc
 from ha_report.cluster.nodes.node_network import canonical_form
-from ha_report.cluster.operations.failure_wording import on_nodes_phrase
 from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.operations.run_events import results_before
@@ -29,6 +28,7 @@ from ha_report.diagnosis.advice import diagnostic_steps, journal, networking
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.causes.address_attempts import attempt_of, start_without_nic
+from ha_report.diagnosis.causes.cause import WHO_STOPPED_IT, WHY_IT_CRASHED, Cause, CauseKind
 from ha_report.diagnosis.causes.service_endings import shutdown_request_line
 from ha_report.diagnosis.causes.trigger import triggering_change_part
 from ha_report.diagnosis.findings.from_cause import quotation_part
@@ -37,7 +37,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.system_log import system_lines, without_header
-from ha_report.results.finding import Basis, Claim, Finding
+from ha_report.results.finding import Basis, Finding
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
 from ha_report.troubles.model import Trouble
@@ -114,7 +114,7 @@ def _last_good_result(data: ClusterData, failure: Failure) -> Event | None:
     )
 
 
-def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
+def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     address = (parameters_at(data, first.resource, first.time_us) or {}).get("ip")
     last, lines = _last_good_result(data, first), system_lines(data, first.node, first.time_us, _NETWORK)[:3]
@@ -129,17 +129,14 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
     doubts = [*_alternative_explanations(data, first, address, node)]
     quotations = [Phrase("At that time the log says: {line}.", line=without_header(line)) for line in lines[:1]]
     subject = Phrase("the address {address}", address=address) if address else Phrase("its address")
-    return Finding(
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
         confidence=CERTAIN if last is not None and not (doubts or is_address_shared) else LIKELY,
-        title=Phrase(
-            "{resource} failed its monitor{where}: {address} was gone, and the cluster had not removed it",
-            resource=first.resource,
-            where=on_nodes_phrase(failures),
-            address=subject,
-        ),
-        cause=Phrase.joined([removed, *doubts, *quotations]),
+        clause=Phrase("{address} was gone, and the cluster had not removed it", address=subject),
+        details=Phrase.joined([removed, *doubts, *quotations]),
         evidence=(*quotes(data, [last, preceding_address_stop(data, first)]), *lines),
-        remedy=(
+        fix=(
             Phrase(
                 "Find out what removes addresses on {node}: an administrator (ip addr del, ifdown), NetworkManager, DHCP,"
                 " or a restart of the network. If another address of the interface was removed first, make the kernel"
@@ -157,15 +154,16 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
     )
 
 
-def _with_removal_by_hand(data: ClusterData, failures: list[Failure], conclusion: Finding) -> Finding:
+def _with_removal_by_hand(data: ClusterData, failures: list[Failure], conclusion: Cause) -> Cause:
     """Replace the search for what removed an address with the command that did, if each failure follows one."""
     commands = [command for failure in failures if (command := _removal_command(data, failure))]
     if len(commands) < len(failures):
         return conclusion
     return conclusion._replace(
-        cause=Phrase("The cluster had started it and did not stop it."),
+        basis=Basis.CONFIRMED,
+        details=Phrase("The cluster had started it and did not stop it."),
         parts=(triggering_change_part(data, commands[0]),),
-        remedy=(*_manual_stop_steps(data, failures), *cleanup_steps(data, failures)),
+        fix=(*_manual_stop_steps(data, failures), *cleanup_steps(data, failures)),
     )
 
 
@@ -200,7 +198,7 @@ def _alternative_explanations(data: ClusterData, failure: Failure, address: str 
         )
 
 
-def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
+def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     trouble = from_failures.trouble_of_failure(data, first)
     last, nearby = _last_good_result(data, first), system_lines(data, first.node, first.time_us, _KILLED)
@@ -233,11 +231,12 @@ def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
     title = Phrase("it was no longer running")
     if termination:
         title += Phrase(", {how}", how=termination)
-    return Finding(
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.NONE if termination is None or is_cause_unknown else Basis.STATED,
         confidence=confidence,
-        claim=Claim(basis=Basis.NONE if termination is None or is_cause_unknown else None),
-        title=title,
-        cause=Phrase.joined(
+        clause=title,
+        details=Phrase.joined(
             [
                 Phrase("The cluster had started it and did not stop it."),
                 log_note,
@@ -245,12 +244,13 @@ def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
         ),
         parts=(quotation_part(data, trouble, request),) if request else (),
         evidence=(*quotes(data, [last]), *lines),
-        remedy=(
+        fix=(
             *steps,
             *steps_for_data(data, first),
             *cleanup_steps(data, failures),
         ),
         references=("OCF resource agent API: 7, OCF_NOT_RUNNING",),
+        open_question=_OPEN_QUESTIONS.get(termination),
     )
 
 
@@ -270,7 +270,7 @@ def _stop_command(data: ClusterData, trouble: Trouble) -> Change | None:
         if (
             not command.startswith(("crm", "pcs"))
             and _STOP_COMMAND.search(command)
-            and not trouble.speakers.isdisjoint(re.findall(r"[a-z]{3,}", command))
+            and not trouble.speakers.isdisjoint((*re.findall(r"[a-z]{3,}", command), *command.split()))
         ):
             return change
     return None
@@ -307,6 +307,11 @@ def _find_requester_steps(data: ClusterData, failures: list[Failure]) -> Iterato
 _STOPPED_BY_SYSTEMD = Phrase("stopped by systemd")
 _STOPPED_EXTERNALLY = Phrase("stopped from outside the cluster")
 _CRASHED = Phrase("it crashed")
+_OPEN_QUESTIONS: dict[str | None, str] = {
+    _CRASHED: WHY_IT_CRASHED,
+    _STOPPED_BY_SYSTEMD: WHO_STOPPED_IT,
+    _STOPPED_EXTERNALLY: WHO_STOPPED_IT,
+}
 
 
 def _termination_clause(lines: list[Evidence]) -> str | None:

@@ -21,6 +21,7 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.operations.run_events import logged_for_run, timeout_events_of
 from ha_report.cluster.operations.stale_failures import stale_failures
 from ha_report.diagnosis.advice import diagnostic_steps, set_timeout, watch_operations
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.deciding_line import (
     has_given_up,
     is_stuck,
@@ -34,7 +35,7 @@ from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_fail
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.logs.lines.system_log import system_lines
-from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
 
@@ -61,7 +62,7 @@ def _is_timeout(failure: Failure) -> bool:
     return failure.timed_out and not failure.is_fence_device and not failure.is_remote_connection
 
 
-def _conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
+def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     limit, source = _timeout_ms(data, first, first.time_us)
     present_limit, _ = _timeout_ms(data, first, None)
@@ -100,17 +101,19 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Finding:
             Phrase("Its run time (exec-time) must stay well below the timeout:"),
             watch_operations(data),
         )
-    return Finding(
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.NONE,
         confidence=CAUSE_UNKNOWN,
-        title=Phrase("the {operation} timed out{after}", operation=first.operation, after=after_limit),
-        cause=Phrase.joined([last_messages, progress_note]),
+        clause=Phrase("the {operation} timed out{after}", operation=first.operation, after=after_limit),
+        details=Phrase.joined([last_messages, progress_note]),
         parts=tuple(parts),
         claim=Claim(depth=Depth.CAUSE if has_clue or agent_lines else Depth.FAILURE),
         evidence=(
             *quotes(data, [*_executor_lines(data, first), source, progress.source if progress else None]),
             *agent_lines,
         ),
-        remedy=tuple(remedy),
+        fix=tuple(remedy),
         verify=verify,
         references=("Pacemaker Explained: operation timeouts; the default is 20 s",),
     )
