@@ -15,7 +15,7 @@ from reports.content.report_data import LineContext, Report
 
 # systemd logs as "(name)" until it runs a unit's program.
 _CLUSTER_OR_SYSTEM = lazy_compile(
-    rf"(?:/\S*/)?(?:{CLUSTER_PROGRAMS}|corosync-\w+|sbd|booth(?:d[\w-]*)?|pcsd?|crm|attrd_updater|stonith(?:_admin)?"
+    rf"(?:/\S*/)?(?:{CLUSTER_PROGRAMS}|corosync-\w+|sbd|booth(?:d[\w-]*)?|pcsd?|crm|crmadmin|crmsh[\w.]*|attrd_updater|stonith(?:_admin)?"
     r"|fence_\w+|fenced|external/[\w-]+|\w+_controld|lvmlockd|clvmd|qdiskd|logd|mgmtd|pingd|ipfail|ResourceManager"
     r"|drbd(?:adm|setup)?|crm-(?:un)?fence-peer[\w.]*|kernel|systemd(?:-[\w-]+)?|\(\S+\))"
 )
