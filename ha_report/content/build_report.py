@@ -9,17 +9,16 @@ from ha_report.cluster.changes.limits import notes_on_limits
 from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.model.core import NodeState, Source
 from ha_report.cluster.nodes.node_differences import differences_of
+from ha_report.content.chosen_evidence import with_evidence
 from ha_report.content.configuration_table import settings_of
 from ha_report.content.context_lines import line_contexts
 from ha_report.content.event_importance import change_rows, event_table_of, quoted_rows
 from ha_report.content.incident_list.entries import incident_entries
-from ha_report.content.kernel_lines import kernel_lines
 from ha_report.content.node_cards import node_cards
 from ha_report.content.proof_lines import proofs_of
 from ha_report.content.summary.build_summary import base_summary, group_failures
 from ha_report.content.summary.headline import older_failures
 from ha_report.content.timeline.build_timeline import build_timeline
-from ha_report.evidence.gather import with_evidence
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
@@ -83,7 +82,6 @@ def build_report(
     report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in data.strangers)
     report.older_failures = older_failures(data, shown, report.verdict)
     report.differences = tuple(differences_of(data, shown))
-    report.kernel_lines = kernel_lines(data, report.verdict.finding)
     report.postmortem = postmortem_of(data, report, story_steps)
     report.tabs = () if chosen else other_tabs(data, report, story_steps)
     return in_original_lines(report, data.line_maps)

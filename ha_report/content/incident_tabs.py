@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.content.chosen_evidence import with_evidence
 from ha_report.content.postmortem.build_postmortem import postmortem_of
 from ha_report.content.summary.build_summary import state_lines_for
 from ha_report.content.summary.told_incident import incident_verdict, leading_finding
-from ha_report.evidence.gather import with_evidence
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.story.model import FactStep
 from ha_report.incidents.story.outdated import is_older_than_logs

@@ -1,7 +1,14 @@
-"""Gathers the four parts of the evidence on a trouble, and adds them to the findings that a report shows."""
+"""The evidence on a trouble.  It depends on the trouble alone, never on the cause that is chosen.
 
+Each part is read when it is first asked for: by the decision, or by a report that shows the trouble.
+"""
+
+from bisect import bisect_left
 from collections.abc import Sequence
+from functools import cached_property
 
+from ha_report.cluster.changes.all_changes import changes_of
+from ha_report.cluster.changes.model import COMMAND, Change
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.model.core import InputFile
 from ha_report.evidence.clues import passage_clues, unusual_clues
@@ -13,52 +20,69 @@ from ha_report.evidence.used_things import used_things
 from ha_report.evidence.voice import voice_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.reader.message import LogMessage
-from ha_report.results.finding import Finding
 from ha_report.results.trouble_evidence import TroubleEvidence
 from ha_report.times import instant
-from ha_report.troubles.by_fact import trouble_with_id
 from ha_report.troubles.model import TimeRange, Trouble
 
 _UNIT_ENDS = lazy_compile(r"Stopping |\S+: \w+ process exited")
 
 
-def with_evidence(data: ClusterData, findings: Sequence[Finding], most: int | None = None) -> list[Finding]:
-    """Add the evidence to each finding on a failed operation or a lost node, or to the `most` that an output shows.
+class LazyEvidence:
+    """What the files show around one trouble."""
 
-    Like failures are one finding, so their evidence is gathered once.
-    """
-    completed = list(findings)
-    for index, finding in enumerate(findings[:most]):
-        trouble_id = finding.claim.trouble_id
-        if finding.observed is None and trouble_id and (trouble := trouble_with_id(data, trouble_id)):
-            completed[index] = finding._replace(observed=evidence_of(data, trouble))
-    return completed
+    def __init__(self, data: ClusterData, trouble: Trouble) -> None:
+        self._data, self._trouble = data, trouble
+
+    @cached_property
+    def said(self) -> Sequence[LogMessage]:
+        """What the service and its agent logged in this attempt, and not in a good one."""
+        return said_in(self._data, self._trouble)
+
+    @cached_property
+    def log_ends(self) -> Sequence[LogMessage]:
+        """The last messages of the service's logs that have no times."""
+        return undated_log_ends(self._data, self._trouble)
+
+    @cached_property
+    def commands(self) -> Sequence[Change]:
+        """The commands that people ran on the trouble's node in its period."""
+        node, period = self._trouble.node, self._trouble.period
+        if period is None:
+            return ()
+        changes = changes_of(self._data)
+        first, last = (bisect_left(changes, time_us, key=lambda change: change.time_us) for time_us in period)
+        return [change for change in changes[first:last] if change.kind == COMMAND and change.node == node]
+
+    @cached_property
+    def clues(self) -> TroubleEvidence | None:
+        """All parts as ranked clues; None if the trouble has no time.  This compares all logs of the node."""
+        data, trouble = self._data, self._trouble
+        if trouble.period is None or trouble.time_us is None:
+            return None
+        quoted = {line for message in self.said for line in message.lines}
+        passage = [*self.said, *(message for message in self.log_ends if quoted.isdisjoint(message.lines))]
+        said = passage_clues(passage)
+        begin_us, _ = since_known_well(data, trouble, trouble.period)
+        period = TimeRange(begin_us, _end_of_service(trouble, passage) or trouble.time_us)
+        before, shapes = messages_before(data, trouble, period), {message.shape for message in passage}
+        texts = (*trouble.reasons, *(clue.text for clue in said))
+        used = used_things(data, voice_of(data, trouble), texts, before)
+        others = (message for message in before if not is_activity(message) and message.shape not in shapes)
+        done = done_before(data, trouble, period, used, before)
+        return TroubleEvidence(
+            time=instant(trouble.time_us),
+            has_logs=any(_covers(entry, trouble.time_us) for entry in data.inputs),
+            said=said,
+            unusual=unusual_clues(unusual_among(data, trouble, period, used, others)),
+            done=done,
+            differs=differences_for(data, trouble, period, used, done),
+        )
 
 
 @per_cluster
-def evidence_of(data: ClusterData, trouble: Trouble) -> TroubleEvidence | None:
-    """Return the evidence on a trouble; None if it has no time."""
-    if trouble.period is None or trouble.time_us is None:
-        return None
-    passage = list(said_in(data, trouble))
-    quoted = {line for message in passage for line in message.lines}
-    passage += [message for message in undated_log_ends(data, trouble) if quoted.isdisjoint(message.lines)]
-    said = passage_clues(passage)
-    begin_us, _ = since_known_well(data, trouble, trouble.period)
-    period = TimeRange(begin_us, _end_of_service(trouble, passage) or trouble.time_us)
-    before, shapes = messages_before(data, trouble, period), {message.shape for message in passage}
-    texts = (*trouble.reasons, *(clue.text for clue in said))
-    used = used_things(data, voice_of(data, trouble), texts, before)
-    others = (message for message in before if not is_activity(message) and message.shape not in shapes)
-    done = done_before(data, trouble, period, used, before)
-    return TroubleEvidence(
-        time=instant(trouble.time_us),
-        has_logs=any(_covers(entry, trouble.time_us) for entry in data.inputs),
-        said=said,
-        unusual=unusual_clues(unusual_among(data, trouble, period, used, others)),
-        done=done,
-        differs=differences_for(data, trouble, period, used, done),
-    )
+def evidence_on(data: ClusterData, trouble: Trouble) -> LazyEvidence:
+    """Return the evidence that the decision on a trouble and all outputs share."""
+    return LazyEvidence(data, trouble)
 
 
 def _end_of_service(trouble: Trouble, passage: Sequence[LogMessage]) -> int | None:

@@ -142,9 +142,16 @@ class Finding(NamedTuple):
     parts: tuple[Part, ...] = ()
     restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
     workaround: tuple[str, ...] = ()  # the lines that bring it back at once, whatever the cause
-    observed: TroubleEvidence | None = None  # added for reports, by evidence/gather.py
+    observed: TroubleEvidence | None = None  # added for reports, by content/chosen_evidence.py
     outcome: str | None = None  # how things stand at the end of the files, shown beside the title: "over by 10:20:04"
     open_question: str | None = None  # if the title gives part of the cause: "why the process crashed is not known"
+
+    @property
+    def is_cause_settled(self) -> bool:
+        """Whether more evidence would add little: a fact confirms the cause, or the cluster's own records state it."""
+        if self.basis is Basis.STATED:
+            return self.confidence == "certain" and self.symptom is None
+        return self.basis is Basis.CONFIRMED
 
     @property
     def basis(self) -> Basis:

@@ -15,6 +15,7 @@ class Clue(NamedTuple):
     program: str | None = None  # that wrote `text`; None: the words are ours
     rank: int = 0  # within its part; where room is short, the lowest stay
     is_minor: bool = False  # neither a complaint nor about the service
+    place: int | None = None  # among the clues that outputs show with a finding, the best first; None: not shown
 
 
 class TroubleEvidence(NamedTuple):

@@ -3,32 +3,39 @@
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.model.core import Event
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import LINK_DETECTION_TIME
 from ha_report.facts.episodes import Episode, episodes, fact_of_boot
+from ha_report.facts.of_daemons import death_facts
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.reboot_causes import BootEnd, boot_ends
-from ha_report.troubles.from_failures import trouble_of_failure
+from ha_report.troubles.from_failures import trouble_of_failure, trouble_of_reports
 from ha_report.troubles.from_lost_nodes import trouble_of_boot, trouble_of_episode
-from ha_report.troubles.model import TimeRange, Trouble
+from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
+
+_Origin = Failure | Event | Episode | BootEnd
 
 
 @per_cluster
 def trouble_with_id(data: ClusterData, fact_id: str) -> Trouble | None:
-    """Return the trouble of a failed operation, a node's absence or a boot; None for any other fact."""
+    """Return the trouble of a failed operation, a dead daemon, a node's absence or a boot; None for any other fact."""
     origin = _origins(data).get(fact_id)
     if origin is None:
         return None
     if isinstance(origin, Failure):
         return trouble_of_failure(data, origin)
+    if isinstance(origin, Event):
+        return trouble_of_reports(data, TroubleKind.DAEMON, [origin], {})
     if isinstance(origin, Episode):
         return trouble_of_episode(data, origin)
     return replace(trouble_of_boot(origin), period=TimeRange(origin.time_us - LINK_DETECTION_TIME, origin.time_us))
 
 
 @per_cluster
-def _origins(data: ClusterData) -> dict[str, Failure | Episode | BootEnd]:
-    origins: dict[str, Failure | Episode | BootEnd] = {fact.id: failure for failure, fact in failed_facts(data).items()}
+def _origins(data: ClusterData) -> dict[str, _Origin]:
+    origins: dict[str, _Origin] = {fact.id: failure for failure, fact in failed_facts(data).items()}
+    origins |= {fact.id: report for report, fact in death_facts(data).items()}
     for episode in episodes(data).values():
         origins.setdefault(episode.fact.id, episode)
     for end in boot_ends(data).values():

@@ -231,7 +231,6 @@ class Report(Summary):
     stale_nodes: tuple[NodeState, ...] = ()  # listed by the status, but not nodes of the cluster
     older_failures: tuple[Finding, ...] = ()  # failures from before the logs
     differences: tuple[NodeDifference, ...] = ()  # between the nodes, the relevant first
-    kernel_lines: tuple[Evidence, ...] = ()  # from just before the failure of the headline
     postmortem: Postmortem | None = None
     incidents: tuple[IncidentEntry, ...] = ()  # for a terminal, only the latest and the one that is told
     incident_count: int = 0

@@ -1,17 +1,14 @@
-"""Chooses the clues that stand under a headline, and lays them out with the finding's own parts.
+"""Lays out the chosen clues of a finding with its own parts.  The labels say only what a clue is."""
 
-The labels say only what a clue is.  The parts take turns, so that none pushes out another.
-"""
-
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Sequence
 from datetime import timezone
 from itertools import groupby
 from typing import NamedTuple
 
+from ha_report.cluster.model.core import Evidence
 from ha_report.files.masked_values import without_numbers
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_form import elide_middle
-from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.results.trouble_evidence import Clue, TroubleEvidence
 from ha_report.times import TimeWord, microseconds
 from ha_report.translation import Phrase, with_words
@@ -19,11 +16,7 @@ from reports.findings.labelled_parts import LABELS, LabelledParts, parts_not_in_
 from reports.summary.summary_data import Summary, Verdict
 
 MOST_CLUES = 12
-_CLUES_FOR_CONFIRMED_CAUSE = 3
-_MINOR_CLUES = 2  # of a part
 _LONGEST_MESSAGE, _LONGEST_VALUE = 320, 160  # characters
-_THING = lazy_compile(r"/[\w./@+-]*\w|\b\d+(?:\.\d+){3}\b")  # a path or an address
-_TURNS = ("waited", "said", "differs", "unusual", "done")
 _ASPECTS = {
     "said": Aspect.SAID,
     "unusual": Aspect.SAID,
@@ -32,7 +25,6 @@ _ASPECTS = {
     "waited": Aspect.SAID,
 }
 _LABELS = {"done": Phrase("Done before"), "waited": Phrase("Meanwhile")}
-_PREFIX_LENGTH = 24  # characters of a message, such as its level, that a title may lack and still tell it
 
 
 class _Entry(NamedTuple):
@@ -42,16 +34,18 @@ class _Entry(NamedTuple):
 
 
 def with_clues(
-    groups: Sequence[LabelledParts], finding: Finding | None, most: int = MOST_CLUES, shown: Iterable[Part] = ()
+    groups: Sequence[LabelledParts], finding: Finding | None, most: int = MOST_CLUES, shown: Collection[Evidence] = ()
 ) -> list[LabelledParts]:
-    """Add up to `most` clues to the parts of a masked finding; none that these, its title or `shown` tell already."""
+    """Add the `most` best clues to the parts of a masked finding, except messages whose lines are `shown` anyway."""
     if finding is None or finding.observed is None:
         return list(groups)
     entries = [_Entry(group.aspect, group.label, part) for group in groups for part in group.parts]
-    told = [*shown, *(entry.part for entry in entries)]
-    chosen = _chosen_clues(finding, finding.observed, told)[:most]
+    told = [entry.part for entry in entries]
     for name, clues in finding.observed.parts.items():
-        entries += [_entry_of(name, clue, finding.observed) for clue in clues if clue in chosen]
+        for clue in clues:
+            is_shown = clue.program is not None and all(line in shown for line in clue.proof)
+            if clue.place is not None and clue.place < most and not is_shown:
+                entries.append(_entry_of(name, clue, finding.observed))
     passage = {line: number for number, clue in enumerate(finding.observed.said) for line in clue.proof}
 
     def place(entry: _Entry) -> tuple[int, int]:
@@ -66,64 +60,9 @@ def with_clues(
 
 def parts_beside_proof(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
     """Return the explanation and the clues for a page, which also shows the deciding line."""
-    deciding = [Part(Aspect.SAID, line.text) for line in summary.proof(subject.evidence).deciding]
+    deciding = summary.proof(subject.evidence).deciding
     finding = subject.finding if isinstance(subject, Verdict) else subject
     return with_clues(parts_not_in_proof(subject, summary), finding, shown=deciding)
-
-
-def _chosen_clues(finding: Finding, evidence: TroubleEvidence, told: Sequence[Part]) -> list[Clue]:
-    """Return the clues that are worth their room, the most telling first."""
-    places = {}
-    for turn, name in enumerate(_TURNS):
-        new = [clue for clue in _worthwhile(name, finding, evidence) if not _is_told(name, clue, finding, told)]
-        for number, clue in enumerate(new):
-            position = number // 2 if name == "said" else number
-            # The service's own words get two turns for each of the others, and minor clues miss one.
-            places[clue] = position + clue.is_minor, clue.is_minor, number, turn
-    best = sorted(places, key=places.__getitem__)
-    if finding.basis is Basis.CONFIRMED:
-        return best[:_CLUES_FOR_CONFIRMED_CAUSE]
-    return best
-
-
-def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
-    """Return the clues of a part by rank.  The surer the cause of a failure, the closer to it they must be."""
-    clues = sorted(evidence.parts[name], key=lambda clue: clue.rank)
-    telling = [clue for clue in clues if not clue.is_minor]
-    minor = [clue for clue in clues if clue.is_minor and not (telling and clue.program == "systemd")]
-    if finding.basis is not Basis.CONFIRMED:
-        if telling and finding.basis.names_cause:
-            return telling
-        return [*telling, *minor[:_MINOR_CLUES]]
-    if finding.resource is None:  # why a machine went down is often in a line that does not sound like an error
-        return [*telling, *minor[:_MINOR_CLUES]] if name == "unusual" else telling
-    if name in ("said", "waited"):
-        return telling
-    if name in ("done", "differs") and (not finding.claim.faulty or finding.claim.faulty not in finding.title):
-        return telling[:1]
-    things = set(_THING.findall(" ".join((finding.title, *(clue.text for clue in evidence.said)))))
-    return [clue for clue in telling if not things.isdisjoint(_THING.findall(clue.text))]
-
-
-def _is_told(name: str, clue: Clue, finding: Finding, told: Sequence[Part]) -> bool:
-    if clue.program is None:
-        return any(_tells(part, name, clue) for part in told)
-    words = " ".join(clue.text.split()).rstrip(".! ")
-    ending = words[min(_PREFIX_LENGTH, len(words) // 3) :]
-    passage = " ".join(part.words for part in told if part.words)  # a message may be quoted line by line
-    texts = (finding.title, passage, *(part.words or part.sentence for part in told))
-    is_quoted = any(part.words and clue.proof[-1] in part.proof and "…" not in part.words for part in told)
-    return is_quoted or any(ending in " ".join(text.split()) for text in texts)
-
-
-def _tells(part: Part, name: str, clue: Clue) -> bool:
-    """Say whether a part rests on the same lines as a clue.  That a file changed or differs does not tell how."""
-    if set(part.proof).isdisjoint(clue.proof):
-        return False
-    if (setting := clue.proof[0].text.strip()) in clue.text:
-        return setting in part.sentence
-    is_comparison = name == "differs" and len(clue.proof) > 1
-    return not (is_comparison and part.aspect is Aspect.CHANGED)
 
 
 def _entry_of(name: str, clue: Clue, evidence: TroubleEvidence) -> _Entry:

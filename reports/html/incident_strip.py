@@ -61,7 +61,6 @@ def ticket_of(report: Report, language: str, tab: IncidentTab) -> str:
         changes=tuple(change for change in report.changes if end is None or change.time_us <= microseconds(end)),
         timeline=None,
         failure_groups=(),
-        kernel_lines=(),
         differences=(),
         facts=(),
         tabs=(),

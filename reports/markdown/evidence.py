@@ -60,13 +60,6 @@ def proof_section(report: Report, say: Language) -> MarkdownSection:
     return MarkdownSection(heading, pieces, weight=4)
 
 
-def kernel_section(report: Report, say: Language) -> MarkdownSection:
-    """Return what the kernel logged just before the failure, unless the proof has it; the latest line first."""
-    lines = [line for line in reversed(report.kernel_lines) if line not in report.verdict.evidence]
-    pieces = ["\n".join(proof_block([line], LONGEST_NEIGHBOUR)) for line in lines]
-    return MarkdownSection(say("The kernel just before"), pieces, weight=2)
-
-
 def agents_line(report: Report) -> str | None:
     """Return the line that names the agent of each resource or fence device that failed, that of the headline first."""
     agent_by_resource = {base_name(row.id): row.agent for row in report.resources if row.agent}

@@ -53,7 +53,6 @@ def render(report: Report, language: str = "en") -> str:
     chart_pieces = ["\n".join(code_block(chart, "mermaid"))] if chart else []
     sections = [
         evidence.proof_section(report, say),
-        evidence.kernel_section(report, say),
         evidence.differences_section(report, say),
         changes,
         evidence.configuration_section(report, say),

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.results.finding import Aspect, Basis, Finding
+from ha_report.results.finding import Aspect, Finding
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from reports.findings.evidence_parts import with_clues
@@ -149,7 +149,7 @@ def lines_command(report: "Report", arguments: Sequence[str], terminal: Terminal
 def _time_to_look_at(report: "Report") -> datetime | None:
     """Return the time of the leading finding, if its cause is open to doubt and a log covers it."""
     finding = report.verdict.finding
-    if finding is None or finding.basis is Basis.CONFIRMED:
+    if finding is None or finding.is_cause_settled:
         return None
     if finding.observed:
         return finding.observed.time if finding.observed.has_logs else None

@@ -7,8 +7,9 @@ from click.testing import CliRunner
 
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.commands.main import main
+from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
-from ha_report.evidence.gather import evidence_of, with_evidence
+from ha_report.evidence.gather import evidence_on
 from ha_report.troubles.from_failures import trouble_of_failure
 from tests.support.timed_logs import CONTROLLER, at, failed, line, logs, started, write
 
@@ -24,7 +25,7 @@ CONFIG = "/etc/shop/main.conf"
 def evidence(folder, rows, files=None):
     files = {"node01/syslog": sorted(rows), "node02/syslog": started(9, "node02")[:1], **(files or {})}
     with logs(folder, files) as data:
-        return evidence_of(data, trouble_of_failure(data, failures(data)[0]))
+        return evidence_on(data, trouble_of_failure(data, failures(data)[0])).clues
 
 
 def texts(clues):

@@ -23,7 +23,7 @@ from ha_report.diagnosis.causes.pasted_lines import (
     pasted_lines,
     unresolved_lines,
 )
-from ha_report.evidence.said import said_in, undated_log_ends
+from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.message_clarity import Clarity, clarity
@@ -89,9 +89,9 @@ def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage
     if trouble.failure is None:
         return others
     ignored = {"systemd", *_optional_commands(data, trouble)}
-    said = [message for message in said_in(data, trouble) if message.program not in ignored]
+    said = [message for message in evidence_on(data, trouble).said if message.program not in ignored]
     output = _start_output(data, trouble, trouble.node, trouble.period)
-    own = [message for message in said if not message.resource] or undated_log_ends(data, trouble)
+    own = [message for message in said if not message.resource] or evidence_on(data, trouble).log_ends
     passage = _merge_multiline(line for message in own for line in _lines_of(message, trouble.period))
     if not passage:  # a log that was given as a file of its own, or whose clock is a second behind
         passage = [

@@ -20,7 +20,7 @@ from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.diagnosis.causes.quotations import locate_message
-from ha_report.diagnosis.causes.service_endings import EndedBy, service_end
+from ha_report.diagnosis.causes.service_endings import EndedBy, ended_on_full_file_system, service_end
 from ha_report.diagnosis.causes.symptom_match import (
     MAX_SEARCHED_LENGTH,
     FoundSymptom,
@@ -36,7 +36,7 @@ from ha_report.knowledge.base import needs_service
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, RULED_OUT
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS, Advice, CandidateCause, CommandStep, Step, Symptom
 from ha_report.logs.lines.message_clarity import Clarity, clarity
-from ha_report.logs.lines.message_form import LogLevel, clause_of
+from ha_report.logs.lines.message_form import clause_of
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.logs.lines.system_log import system_lines, without_header
 from ha_report.results.finding import Aspect, Basis, Part
@@ -129,7 +129,7 @@ def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause) -> Cause:
     """Keep a row from claiming more than its message states."""
     symptom = match.symptom
     if row.basis is not Basis.CONFIRMED and _fits_any_program(match):
-        if _ended_on_full_file_system(inquiry.trouble, row):
+        if ended_on_full_file_system(inquiry.trouble, row):
             return row._replace(clause=Phrase("a file system that it writes to was full"))
         if _blames_setting_of_service(inquiry, match):
             nodes = inquiry.named["nodes"]
@@ -148,17 +148,6 @@ def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause) -> Cause:
     if row.confidence in (CAUSE_UNKNOWN, POSSIBLE):
         return row._replace(basis=Basis.NONE)
     return row
-
-
-def _ended_on_full_file_system(trouble: Trouble, row: Cause) -> bool:
-    """Say whether a service gave up on a write for lack of space, and has run since, so that no probe can tell more.
-
-    For other calls than a write, ENOSPC can also mean a limit of the kernel, as on semaphores.
-    """
-    message = row.message
-    if trouble.lasts is not False or message is None or message.level is not LogLevel.FATAL:
-        return False
-    return "writ" in message.words.lower() and "no space left on device" in message.words.lower()
 
 
 def _fits_any_program(match: FoundSymptom) -> bool:

@@ -8,9 +8,10 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.causes.cause import Cause, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.lines.message_form import LogLevel
 from ha_report.logs.lines.system_log import lines_between
 from ha_report.times import SECOND
 from ha_report.troubles.model import Trouble
@@ -89,3 +90,14 @@ def shutdown_request_line(data: ClusterData, trouble: Trouble) -> ProgramMessage
         ),
         None,
     )
+
+
+def ended_on_full_file_system(trouble: Trouble, row: Cause) -> bool:
+    """Say whether a service gave up on a write for lack of space, and has run since, so that no probe can tell more.
+
+    For other calls than a write, ENOSPC can also mean a limit of the kernel, as on semaphores.
+    """
+    message = row.message
+    if trouble.lasts is not False or message is None or message.level is not LogLevel.FATAL:
+        return False
+    return "writ" in message.words.lower() and "no space left on device" in message.words.lower()

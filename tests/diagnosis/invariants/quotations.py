@@ -3,7 +3,7 @@
 import re
 
 from ha_report.cluster.model.core import Source
-from ha_report.evidence.gather import with_evidence
+from ha_report.content.chosen_evidence import with_evidence
 from ha_report.translation import Phrase
 
 

@@ -2,9 +2,9 @@
 
 import pytest
 
+from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.findings.remedy import changes_node
-from ha_report.evidence.gather import with_evidence
 from ha_report.results.finding import Basis
 from tests.diagnosis.causes.two_nodes import mounts, paths
 from tests.diagnosis.probes.two_units import (

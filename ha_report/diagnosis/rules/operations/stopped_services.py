@@ -4,13 +4,11 @@ Sources: OCF resource agent API (7, not running); messages of the kernel's OOM k
 """
 
 import re
-from bisect import bisect_left
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.earlier_settings import parameters_at
-from ha_report.cluster.changes.model import COMMAND, Change
+from ha_report.cluster.changes.model import Change
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.ip_addresses import (
     duplicate_addresses,
@@ -34,6 +32,7 @@ from ha_report.diagnosis.causes.trigger import triggering_change_part
 from ha_report.diagnosis.findings.from_cause import quotation_part
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.system_log import system_lines, without_header
@@ -169,7 +168,7 @@ def _with_removal_by_hand(data: ClusterData, failures: list[Failure], conclusion
 
 def _removal_command(data: ClusterData, failure: Failure) -> Change | None:
     address = (parameters_at(data, failure.resource, failure.time_us) or {}).get("ip")
-    for change in _commands_during(data, from_failures.trouble_of_failure(data, failure)):
+    for change in evidence_on(data, from_failures.trouble_of_failure(data, failure)).commands:
         if (removal := _ADDRESS_REMOVAL.match(change.command_text)) and removal["address"] == address:
             return change
     return None
@@ -254,18 +253,9 @@ def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     )
 
 
-def _commands_during(data: ClusterData, trouble: Trouble) -> list[Change]:
-    """Return the commands that were run on the node of a trouble in its period."""
-    if trouble.period is None:
-        return []
-    changes = changes_of(data)
-    first, last = (bisect_left(changes, time_us, key=lambda change: change.time_us) for time_us in trouble.period)
-    return [change for change in changes[first:last] if change.kind == COMMAND and change.node == trouble.node]
-
-
 def _stop_command(data: ClusterData, trouble: Trouble) -> Change | None:
     """Return the command that somebody ran to stop the service shortly before the monitor failed."""
-    for change in _commands_during(data, trouble):
+    for change in evidence_on(data, trouble).commands:
         command = change.command_text
         if (
             not command.startswith(("crm", "pcs"))
