@@ -65,7 +65,7 @@ def build_report(
 
     shown = with_evidence_for_tabs(data, with_evidence(data, _shown_findings(data, findings, chosen)))
     story_steps = with_change_steps(data, fact_steps(data))
-    report = _base_report(data, shown, version, story_steps, chosen)
+    report = _base_report(data, shown, version, story_steps, chosen, all_findings=findings)
     report.incidents = _entries(data, findings, report, chosen, latest=None)
     report.timeline = _focused_timeline(data, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(data, report)
@@ -92,7 +92,9 @@ def build_for_terminal(
 ) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
     shown = with_evidence(data, _shown_findings(data, findings, chosen), most=_FINDINGS_IN_FULL_VIEW)
-    report = _base_report(data, shown, version, with_change_steps(data, fact_steps(data)), chosen)
+    report = _base_report(
+        data, shown, version, with_change_steps(data, fact_steps(data)), chosen, all_findings=findings
+    )
     report.incidents = _entries(data, findings, report, chosen, latest=_INCIDENTS_IN_FULL_VIEW)
     report.timeline = _focused_timeline(data, report, for_terminal=True)
     if not report.story:
@@ -105,7 +107,9 @@ def build_without_timeline(
 ) -> Report:
     """Return as much of the report as `show` prints by default."""
     shown = with_evidence(data, _shown_findings(data, findings, chosen), most=1)
-    report = _base_report(data, shown, version, with_change_steps(data, fact_steps(data)), chosen)
+    report = _base_report(
+        data, shown, version, with_change_steps(data, fact_steps(data)), chosen, all_findings=findings
+    )
     report.incidents = _entries(data, findings, report, chosen, latest=_INCIDENTS_BY_DEFAULT)
     return in_original_lines(report, data.line_maps)
 
@@ -141,9 +145,11 @@ def _base_report(
     version: str,
     story_steps: Sequence[FactStep],
     chosen: Incident | None,
+    *,
+    all_findings: Sequence[Finding],
 ) -> Report:
     """Return the part of the report that both the written files and the terminal need."""
-    summary = base_summary(data, findings, version, chosen)
+    summary = base_summary(data, findings, version, chosen, all_findings)
     verdict, failure_groups = summary.verdict, group_failures(data.failed_operations)
     summary.proofs = proofs_of(data, findings, verdict)
     return Report(

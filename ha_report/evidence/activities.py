@@ -25,7 +25,9 @@ _UNIT_BEGIN = lazy_compile(r"(?P<verb>Starting|Started|Stopping) (?P<unit>[\w@.:
 _UNIT_END = lazy_compile(
     r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |\.$|: Deactivated|: Succeeded|: Failed with)"
 )
-_UNIT_COMMAND = lazy_compile(r"\bsystemctl [a-z][a-z-]+")  # without its verb, it says nothing
+_UNIT_COMMAND = lazy_compile(
+    r"\bsystemctl [a-z][a-z-]+|(?<![\w.-])(?:service|invoke-rc\.d) [\w@.-]+ [a-z-]+"
+)  # without its verb, it says nothing
 _CRON = lazy_compile(r"\(\S+\) CMD \((.+)\)")
 _SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
 _ROUTINE_PROGRAM = lazy_compile(

@@ -10,7 +10,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.boots import boots_by_node
 from ha_report.cluster.nodes.daemon_deaths import corosync_stops_under_pacemaker
-from ha_report.cluster.nodes.departures import Departure
+from ha_report.cluster.nodes.departures import Departure, leave_message
 from ha_report.cluster.nodes.fencing import FenceRequest, Fencing, fence_requests, fencing_succeeded, fencings
 from ha_report.cluster.nodes.membership_changes import join_times
 from ha_report.cluster.nodes.partitions import departures_of_absent
@@ -277,6 +277,8 @@ def _exited_on_late_fencing_notice(data: ClusterData, absence: Absence, run: Awa
 
 def _has_fallen_silent(data: ClusterData, absence: Absence, departure: Departure) -> bool:
     """Say whether the node's own log is there, and ends before the others noticed anything."""
+    if leave_message(data, departure):
+        return False
     last = last_event_logged_by(data, absence.node, departure.time_us)
     is_central_log = last is not None and any(report.file == last.file for report in departure.reports)
     # A central log also loses an isolated node.

@@ -2,16 +2,18 @@
 
 from typing import NamedTuple
 
+from ha_report.cluster.changes.model import ADDED
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.config.lookups import FALSE, is_user_service
 from ha_report.cluster.event_lookups import cluster_events, events_of, timed_events_of
 from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
 from ha_report.cluster.time_tolerances import LOGGING_AFTER_STOP, MESSAGE_TO_TRANSITION_END
 from ha_report.history.last_state import has_outage
+from ha_report.history.mode_switches import changes_of_setting, configuration_changes
 from ha_report.history.model import Membership
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import all_run_intervals
-from ha_report.history.time_bounds import is_later, last_of
+from ha_report.history.time_bounds import is_later, is_same_or_later, last_of
 from ha_report.results.finding import Finding
 from ha_report.times import microseconds
 
@@ -67,6 +69,25 @@ def is_node_accounted_for(data: ClusterData, event: Event) -> bool:
     return last.state == Membership.SHUT_DOWN or (
         last.state == Membership.ONLINE and is_later(last.begin_us, event.time_us)
     )
+
+
+def is_cured_by_change(data: ClusterData, event: Event) -> bool:
+    """Say whether the scheduler complained of having no fence device, and then got one or had fencing turned off."""
+    if event.kind != "setup-no-fencing" or event.time_us is None:
+        return False
+    return is_same_or_later(_fencing_settled_us(data), event.time_us)
+
+
+@per_cluster
+def _fencing_settled_us(data: ClusterData) -> int | None:
+    switches = changes_of_setting(data, "property stonith-enabled", "property fencing-enabled").get("", [])
+    times = [change.time_us for change in switches if (change.after or "").lower() in FALSE]
+    times += [
+        change.time_us
+        for change in configuration_changes(data)[0]
+        if change.effect == ADDED and " stonith:" in f" {change.after}"
+    ]
+    return max(times, default=None)
 
 
 def is_about_unnamed_dc(event: Event) -> bool:

@@ -57,6 +57,13 @@ class Recovery(NamedTuple):
     is_requested: bool = False  # all its stops were requested: by a standby, a move or a shutdown
 
 
+class FailingDaemon(NamedTuple):
+    """A cluster daemon that keeps reporting an error until the files end."""
+
+    program: str
+    node: str
+
+
 class ServiceState(NamedTuple):
     """The state of the cluster's services at the end of the files."""
 
@@ -80,6 +87,7 @@ class ServiceState(NamedTuple):
     confirmed_us: int | None = None  # by the newest status, or by a later change; None if no status states its time
     drbd_blocked: tuple[str, ...] = ()  # the DRBD resources whose Primary cannot write
     drbd_degraded: tuple[str, ...] = ()  # the others that are not healthy
+    failing_daemons: tuple[FailingDaemon, ...] = ()  # the summary adds them from the findings
 
     @property
     def has_trouble(self) -> bool:
@@ -153,9 +161,9 @@ def down_resources(data: ClusterData) -> frozenset[str]:
 
 
 def _is_status_incomplete(data: ClusterData) -> bool:
-    """Return whether the last status is truncated, or all statuses are excerpts without the resources."""
+    """Return whether the last status is truncated or partly unreadable, or all statuses are excerpts without the resources."""
     status = last_status(data)
-    if status is not None and status.snapshot.is_cut_off:
+    if status is not None and (status.snapshot.is_cut_off or status.snapshot.unread_resources):
         return True
     return bool(data.snapshots) and all(snapshot.lacks_resources for snapshot in data.snapshots)
 

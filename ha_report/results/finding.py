@@ -69,6 +69,7 @@ class Claim(NamedTuple):
     tested: tuple[Tested, ...] = ()
     over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
     facts: tuple[str, ...] = ()  # ids of the facts that it explains; its title states the first
+    still_reported_by: str | None = None  # the daemon that repeats the error until the files end
     lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     caused_by: int | None = None  # the index of the finding that it names as its cause

@@ -23,7 +23,7 @@ _CODED_ERROR = lazy_compile(rf"{_CODE}.{{0,300}}?(?={_CODE}|#012|\\n|Additional 
 # These say only that the instance is down, not open or being stopped, or are warnings.
 _CONSEQUENCE = lazy_compile(
     r"ORA-(?:01012|0103[34]|0108[19]|0109[02]|01109|01219|01507|0311[34]|27101|28002|32004)|TNS-(?:12541|12560|00511)"
-    r"|SQL(?:1024|1026|1032|1224)N"
+    r"|SQL(?:1024|1026|1032|1224)N|ORA-\d{5}: (?i:warning)\b(?!.{0,120} is 100(?:\.0+)?% used)"
 )
 _ON_THE_WAY = lazy_compile(r"sqlplus output: |tnsping \S* ?failed|getipc' failed|error found, trying")
 _ORACLE_ENDS = lazy_compile(

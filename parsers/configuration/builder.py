@@ -6,16 +6,13 @@ Sources: Pacemaker Explained ("Resource Templates", "Rules"); lib/pengine/unpack
 
 import re
 
+from ha_report.cluster.config.durations import parse_duration_ms
 from ha_report.cluster.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.placement.cib import values
 
 BOOTSTRAP_OPTIONS = "cib-bootstrap-options"  # its values take precedence over those of other property sets
 
-_TIME = lazy_compile(
-    r"\d{1,12}\s*(?i:[um]?s(?:ec)?|m|min|hr?)?|P(?=.*\d)(?:\d{1,9}D)?(?:T(?:\d{1,9}H)?(?:\d{1,9}M)?(?:\d{1,9}S)?)?"
-)
 _INFINITY = lazy_compile(r"(?P<sign>[+-]?)inf(?:inity)?", re.IGNORECASE)
 
 _OPERATION_FIELDS = ("name", "interval", "timeout", "on-fail", "role", "id")
@@ -25,8 +22,7 @@ def milliseconds(text: str | None) -> int | None:
     """Return the milliseconds of a time as the cluster reads it, in seconds by default; None for other text."""
     if not text:
         return None
-    bare = text.strip().removeprefix("+")
-    return values.milliseconds(bare) if _TIME.fullmatch(bare) else None
+    return parse_duration_ms(text)
 
 
 def normalised_score(text: str | None) -> str | None:

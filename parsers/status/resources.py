@@ -17,9 +17,10 @@ from ha_report.files.safe_regex import lazy_compile
 from parsers.status.pasted_lines import AGENT
 
 _RESOURCE = lazy_compile(
-    rf"(?P<id>\S+)(?: \((?P<address>[0-9A-Fa-f.:]+)\))?\s+\((?P<agent>{AGENT})(?P<orphan> ORPHANED)?\):?(?P<rest>(?:\s.*)?)"
+    rf"(?P<id>[^\s(]+)(?: \((?P<address>[0-9A-Fa-f.:]+)\))?\s*\((?P<agent>{AGENT})(?P<orphan> ORPHANED)?\)"
+    r":?(?P<rest>(?:\s.*|(?<=:)[A-Z(].*)?)"  # a paste may have lost its tabs
 )
-_BRIEF = lazy_compile(rf"\d+(?:/\d+)?\s+\({AGENT}\):\s+Active\b.*")
+_BRIEF = lazy_compile(rf"\d+(?:/\d+)?\s*\({AGENT}\):\s*Active\b.*")
 _NAME = (
     r"(?!FAILED\b|ORPHANED\b)[A-Za-z0-9_@][A-Za-z0-9_@.:+-]*"  # ASCII only, since people add remarks in other scripts
 )

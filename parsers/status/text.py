@@ -28,8 +28,9 @@ _PROMPT = lazy_compile(r"\[?[\w.-]+@[\w.-]+[^#$]*[#$](?: |$)|[#$] \S")
 _HEADING = lazy_compile(r"[A-Z][A-Za-z /-]+:")
 # Whether all instances are listed: some outputs have only those that run, or count more members of a bundle than they list.
 _LISTING = lazy_compile(
-    r"(?P<all>^Full [Ll]ist)|(?P<part>^No (?:active )?resources|ontainer(?: bundle)?(?: set)?: |\):\s+Active\b)"
+    r"(?P<all>^Full [Ll]ist)|(?P<part>^No (?:active )?resources|ontainer(?: bundle)?(?: set)?: |\):\s*Active\b)"
 )
+_RESOURCE_WORDS = lazy_compile(r"\b(?:ocf|lsb|stonith|systemd)::?\w|Started|Stopped|FAILED")
 
 
 def _is_other_text(line: StatusLine) -> bool:
@@ -97,6 +98,7 @@ class SnapshotReader:
         listed_count = len(snapshot.resources) + sum(
             "guest" in node.roles for node in snapshot.nodes
         )  # each guest has a hidden connection resource
+        listed_count += len(snapshot.unread_resources)
         return (self._listing == "all" or not snapshot.resources) and listed_count < self.header.instances
 
     def lacks_resources(self) -> bool:
@@ -146,6 +148,15 @@ class SnapshotReader:
             self._enter_section(None)
         elif self._section is not None:
             self.snapshot.undecoded.append(self._source(line))
+            if self._may_list_resource(line):
+                self.snapshot.unread_resources.append(self._source(line))
+
+    def _may_list_resource(self, line: StatusLine) -> bool:
+        """Return whether an unknown line is in the list of resources, which old versions print without a heading."""
+        if self._section is StatusSection.RESOURCES and (line.bullet or line.indent) and not self._after_blank:
+            return True
+        is_in_list = self._section in (StatusSection.NODES, StatusSection.RESOURCES)
+        return is_in_list and (line.bullet or _RESOURCE_WORDS.search(line.bare) is not None)
 
     def _read_entry(self, lines: Sequence[StatusLine], position: int) -> int:
         failure, line_count = read_entry(lines, position)
@@ -309,5 +320,7 @@ def _finish_snapshot(reader: SnapshotReader) -> Snapshot:
         node._replace(roles=("DC", *node.roles)) if node.name == snapshot.cluster.dc else node
         for node in snapshot.nodes
     ]
+    if reader.header.instances == len(snapshot.resources):  # so the other lines are remarks
+        snapshot.unread_resources.clear()
     snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
     return snapshot

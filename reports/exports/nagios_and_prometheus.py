@@ -48,7 +48,7 @@ def status_of(state: ServiceState) -> PluginStatus:
         or any(outage.trouble in CERTAIN_TROUBLES for outage in state.outages)
     ):
         return PluginStatus.CRITICAL
-    if state.has_trouble or state.hidden or state.fence_devices_down or state.drbd_degraded:
+    if state.has_trouble or state.hidden or state.fence_devices_down or state.drbd_degraded or state.failing_daemons:
         return PluginStatus.WARNING
     return PluginStatus.UNKNOWN if is_state_unknown(state) else PluginStatus.OK
 

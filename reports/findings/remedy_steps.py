@@ -153,7 +153,7 @@ def remedy_steps(
 
 
 def _verification_lines(finding: Finding) -> list[str]:
-    """Return the lines of one step: the cluster's status and the first other check, with what they must show."""
+    """Return the cluster's status and the first other check, each after the sentence on what it must show."""
     sentences: list[str] = []
     commands: list[str] = []
     status_commands: list[str] = []
@@ -171,9 +171,12 @@ def _verification_lines(finding: Finding) -> list[str]:
     if commands and not sentences:
         expected = (EXPECTED_RESULTS[start] for start in EXPECTED_RESULTS if commands[0].startswith(f"$ {start}"))
         sentences.append(next(expected, Phrase("Check that the fault is gone:")))
-    if status_commands:
-        sentences.insert(0, _expected_status_sentence(finding))
-    return [Phrase.joined(sentences), *status_commands, *commands] if sentences else []
+    if not status_commands:
+        return [Phrase.joined(sentences), *commands] if sentences else []
+    expected_status = _expected_status_sentence(finding)
+    if commands:
+        return [expected_status, *status_commands, Phrase.joined(sentences), *commands]
+    return [Phrase.joined([expected_status, *sentences]), *status_commands]
 
 
 def _expected_status_sentence(finding: Finding) -> str:

@@ -161,7 +161,7 @@ def _explanation_lines(report: Report, terminal: Terminal, selection: _Selection
     line = (proof.deciding or proof.first)[0]
     if any(line in part.proof[:1] for group in groups if group.aspect in _CITING_ASPECTS for part in group.parts):
         return
-    words = " … ".join(proof.highlighted_words) or line.text.strip()
+    words = " … ".join(words for words in proof.highlighted_words if words in line.text) or line.text.strip()
     if words in title or not proof.deciding:
         text = Phrase("See {place}", place=file_and_line(line))
     else:

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from ha_report.cluster.changes.model import ADDED, SETTING, Change
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.durations import parse_duration_ms
 from ha_report.cluster.config.lookups import (
     FALSE,
     configurations,
@@ -20,8 +21,6 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.mode_switches import changes_of_setting, configuration_changes
 
 _PAIR = lazy_compile(r'(?<!\S)([\w-]+)="?([^\s"]*)')
-_DURATION = lazy_compile(r"(\d{1,12})([a-z]*)")
-_UNITS_MS = {"": 1000, "s": 1000, "sec": 1000, "ms": 1, "msec": 1, "m": 60_000, "min": 60_000, "h": 3_600_000}
 
 
 def resource_at(data: ClusterData, name: str, time_us: int | None) -> ConfiguredResource | None:
@@ -126,16 +125,9 @@ def _operation(name: str, attributes: str | None, source: Source) -> ConfiguredO
     values = dict(_PAIR.findall(f"{name} {attributes}"))
     return ConfiguredOperation(
         name=name.partition(" ")[0],
-        interval_ms=_milliseconds(values.get("interval", "0")),
-        timeout_ms=_milliseconds(values.get("timeout", "")),
+        interval_ms=parse_duration_ms(values.get("interval", "0")),
+        timeout_ms=parse_duration_ms(values.get("timeout", "")),
         on_fail=values.get("on-fail"),
         role=values.get("role"),
         source=source,
     )
-
-
-def _milliseconds(text: str) -> int | None:
-    match = _DURATION.fullmatch(text)
-    if match and match[2] in _UNITS_MS:
-        return int(match[1]) * _UNITS_MS[match[2]]
-    return None

@@ -93,7 +93,7 @@ def leave_message(data: ClusterData, departure: Departure) -> Event | None:
     if not kinds or between(events_of(data, "token-lost"), time_us - LONGEST_TOKEN, time_us):
         return None
     near = between(events_of(data, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
-    last_lines = {event.file: event.line for event in near}
+    last_lines = dict(sorted((event.file, event.line) for event in (*near, *departure.reports)))
     leaves = (event for event in near if event.reason and " left: " in event.reason)
     return next((event for event in leaves if event.line < last_lines[event.file]), None)
 

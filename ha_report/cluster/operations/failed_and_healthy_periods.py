@@ -35,6 +35,7 @@ from ha_report.troubles.model import TimeRange
 
 # "timeout=20000ms", or as pcmk__readable_interval() writes it: "after 20s", "within 1m40s".
 _TIMEOUT = lazy_compile(r"(?:timeout=|after |within )((?:\d{1,12}(?:\.\d{1,3})?(?:ms|[dhms])){1,4}|\d{1,12})\b")
+_EARLY_TIMEOUT_MS = 5000
 _AGENT_LEVEL = lazy_compile(r"^\s*(?:CRIT|ERROR|WARNING): ")
 _AMOUNT = lazy_compile(r"([\d.]+)([a-z]*)")
 _UNITS_MS = {"": 1000, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
@@ -66,6 +67,17 @@ def _timeout_us(data: ClusterData, failure: Failure) -> int:
         return limits[0] * 1000
     texts = (line.text for line in result_lines(data, failure))
     return 1000 * next(filter(None, map(timeout_ms_in, texts)), 0) or USUAL_TIMEOUT
+
+
+def shorter_timeout_ms(failure: Failure, configured_ms: int | None) -> int | None:
+    """Return the timeout that an operation ran into, if its run time shows that the configured one was set later.
+
+    The executor gives up on a systemd unit a few seconds early.  A result that the controller makes up has no run time.
+    """
+    ran_ms = (failure.first.exec_ms or 0) // 1000 * 1000
+    if ran_ms and configured_ms and ran_ms + _EARLY_TIMEOUT_MS < configured_ms:
+        return ran_ms
+    return None
 
 
 def timeout_ms_in(text: str) -> int | None:

@@ -146,7 +146,7 @@ def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
             begin = began - SECOND  # the agent's times have no fraction
     kinds = (*_AGENT_KINDS, *_FENCE_DEVICE_KINDS) if failure.is_fence_device else _AGENT_KINDS
     lines = map(_with_printed_level, between(events_of(data, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
-    near = [event for event in lines if not _is_noise(event)]
+    near = [event for event in lines if not is_noise(event)]
     events = [event for event in near if _may_belong_to(event, failure)]
     events += _lines_on_same_path(near, events, failure)
     has_attributed_error = any(event.operation is not None and event.kind == "agent-error" for event in events)
@@ -182,7 +182,7 @@ def _pasted_by_resource(data: ClusterData) -> dict[str, list[Event]]:
 
 def _only_pasted(data: ClusterData, lines: Iterable[Event]) -> list[Event]:
     pasted = (_with_printed_level(event) for event in lines if event.file not in data.gathered)
-    return [event for event in pasted if not _is_noise(event)]
+    return [event for event in pasted if not is_noise(event)]
 
 
 def is_result_logged(data: ClusterData, failure: Failure) -> bool:
@@ -205,7 +205,7 @@ def _agent_lines_by_position(data: ClusterData, failure: Failure) -> tuple[Event
         if event.file in last_lines
         and (Source(event.file, event.line) in sources or 0 <= last_lines[event.file] - event.line <= _LINES_BEFORE)
         and _may_belong_to(event, failure)
-        and not _is_noise(event)
+        and not is_noise(event)
     )
     return (*before, *_manual_run_output(data, last_lines))
 
@@ -230,7 +230,7 @@ def _event_from_output(result: Event, text: str, number: int) -> Event | None:
         reason = text.removeprefix(_EXIT_REASON).strip()
         return line._replace(kind="agent-error", value=None, reason=reason)
     line = _with_printed_level(line)
-    if _TRACE_OF_SHELL.search(text) or _WORDS.search(text) is None or _is_noise(line):
+    if _TRACE_OF_SHELL.search(text) or _WORDS.search(text) is None or is_noise(line):
         return None
     return line
 
@@ -263,7 +263,7 @@ def _may_belong_to(event: Event, failure: Failure) -> bool:
     return len(intervals) <= 1 or failure.operation != "monitor"
 
 
-def _is_noise(event: Event) -> bool:
+def is_noise(event: Event) -> bool:
     """Say whether a line explains nothing: it is empty, or the usage of a program, which findif of 1.0 prints on errors."""
     if event.kind == "agent-progress":
         return True

@@ -7,13 +7,20 @@ agents also print errors in probes and in runs that succeed.
 from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import any_between, events_about, events_of, failed_by_resource
+from ha_report.cluster.event_lookups import (
+    any_between,
+    between,
+    events_about,
+    events_of,
+    failed_by_resource,
+    results_of,
+)
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.cluster.operations.haresources import is_from_haresources_script
 from ha_report.cluster.time_order import follows_within, known_times, untimed_first
 from ha_report.cluster.time_tolerances import ONE_AGENT_RUN
-from ha_report.times import utc
+from ha_report.times import SECOND, utc
 
 UNKNOWN_OPERATION = ""  # the agent's line does not name its operation
 _RESULT_KINDS = ("operation-result", "operation-ended", "operation-failed", "action-failed")
@@ -37,6 +44,7 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
             or node not in nodes_with_reports
             or _has_error_after(run, unfinished.get(name))
             or any(map(_raises_fail_count, run))
+            or _is_recovered_monitor(data, run)
         ):
             yield _operation_from_lines(run)
 
@@ -47,6 +55,15 @@ def has_result(data: ClusterData, operation: FailedOperation) -> bool:
         return True
     name = base_name(operation.resource)
     return name in failed_by_resource(data) or any(map(_raises_fail_count, events_about(data, [name], "fail-count")))
+
+
+def _is_recovered_monitor(data: ClusterData, run: list[Event]) -> bool:
+    """Say whether a recurring monitor gave an exit reason, and the cluster started its resource again right away."""
+    exits = [event for event in run if event.operation == "monitor" and event.interval_ms and event.reason]
+    if not exits or (time_us := exits[-1].time_us) is None:
+        return False
+    results = between(results_of(data, exits[-1].base_resource), time_us + SECOND, time_us + ONE_AGENT_RUN)
+    return any(event.operation == "start" and event.writer == exits[-1].writer for event in results)
 
 
 def _has_error_after(run: list[Event], request: Event | None) -> bool:

@@ -11,7 +11,7 @@ from ha_report.content.summary.remaining_risks import other_causes, remaining_ri
 from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.content.summary.told_incident import incident_verdict, told_incident
 from ha_report.history.last_state import is_down_now, resource_location
-from ha_report.history.service_state import ServiceState, down_resources
+from ha_report.history.service_state import FailingDaemon, ServiceState, down_resources
 from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import findings_in
 from ha_report.logs.lines.line_map import in_original_lines
@@ -33,22 +33,30 @@ def build_summary(
 
     If `quotes` is false, the evidence lines are not put in display order.
     """
-    if chosen:
-        findings = findings_in(data, findings, chosen)
-    summary = base_summary(data, findings, version, chosen)
+    shown = findings_in(data, findings, chosen) if chosen else findings
+    summary = base_summary(data, shown, version, chosen, findings)
     if quotes:
         from ha_report.content.proof_lines import proofs_of  # noqa: PLC0415 - a plugin quotes no line
 
-        summary.proofs = proofs_of(data, findings, summary.verdict)
+        summary.proofs = proofs_of(data, shown, summary.verdict)
     return in_original_lines(summary, data.line_maps)
 
 
 def base_summary(
-    data: ClusterData, findings: Sequence[Finding], version: str, chosen: Incident | None = None
+    data: ClusterData,
+    findings: Sequence[Finding],
+    version: str,
+    chosen: Incident | None = None,
+    all_findings: Sequence[Finding] = (),
 ) -> Summary:
-    """Return the summary without proofs; its line numbers are not yet mapped back to the original files."""
+    """Return the summary without proofs; its line numbers are not yet mapped back to the original files.
+
+    With `chosen`, the current state also needs `all_findings`: those of all incidents.
+    """
     begin, end = data.window_us
     window, state = (utc(begin), utc(end)), present_state(data)
+    if state.has_status:
+        state = state._replace(failing_daemons=_failing_daemons(all_findings or findings))
     if chosen:
         verdict = incident_verdict(data, chosen, findings)
     else:
@@ -87,6 +95,15 @@ def state_lines_for(
         has_reminder=verdict.reminder is not None,
     )
     return *answer, *(StateLine("source", None, caveat) for caveat in data.caveats)
+
+
+def _failing_daemons(findings: Sequence[Finding]) -> tuple[FailingDaemon, ...]:
+    daemons = (
+        FailingDaemon(finding.claim.still_reported_by, finding.node)
+        for finding in findings
+        if finding.claim.still_reported_by and finding.node and finding.severity == "error"
+    )
+    return tuple(dict.fromkeys(daemons))
 
 
 def _running_by_resource(data: ClusterData) -> tuple[tuple[str, bool], ...]:

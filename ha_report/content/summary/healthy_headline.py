@@ -81,6 +81,7 @@ def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
         state.has_status
         and state.members.online > 0
         and not (state.has_trouble or state.fence_devices_down or state.hidden or state.is_cut_off)
+        and not state.failing_daemons
         and all(finding.severity == "notice" or finding.claim.is_about_future for finding in findings)
     )
 

@@ -18,7 +18,7 @@ from ha_report.facts.lasting_facts import (
 )
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.planned_stops import planned_stop_before
-from ha_report.history.final_status import Members, NodeOutage
+from ha_report.history.final_status import Members, NodeOutage, last_status
 from ha_report.history.service_state import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import Incident
@@ -83,7 +83,8 @@ def state_lines_of(
         *count_lines(data, state),
         *recovered_lines(data, told, is_healthy=False),
     ]
-    if not (has_failures or state.has_trouble or facts_of(data, FactKind.FENCING_FAILED)):
+    may_have_failed = has_failures or state.has_trouble or _unread_resources_text(data)
+    if not (may_have_failed or facts_of(data, FactKind.FENCING_FAILED)):
         lines += nothing_failed_lines(state, has_logs=has_logs)
     return (*lines, *as_of_lines(data, state))
 
@@ -190,10 +191,13 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
         yield StateLine(
             "bad", Phrase("The nodes cannot see each other"), sides, ids_of(facts_at_end(data, FactKind.SPLIT))
         )
+    if state.failing_daemons:
+        daemons = [Phrase("{program} on {node}", program=program, node=node) for program, node in state.failing_daemons]
+        yield StateLine("doubtful", Phrase("Still reporting errors"), list_text(daemons))
     if state.has_trouble:
         return
     if is_state_unknown(state):
-        yield StateLine("doubtful", UNKNOWN_STATE, None)
+        yield StateLine("doubtful", UNKNOWN_STATE, _unread_resources_text(data))
     elif state.hidden:
         text = Phrase.counted("{count} resource that the status does not name",
                               "{count} resources that the status does not name", state.hidden)  # fmt: skip
@@ -201,8 +205,17 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
     elif state.fence_devices_down:
         yield _stopped_line(data, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
+    elif state.failing_daemons:
+        yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
     else:
         yield StateLine("good", nothing_down_text(state, is_sure=is_sure), None, _running_fact_ids(data))
+
+
+def _unread_resources_text(data: ClusterData) -> str | None:
+    status = last_status(data)
+    if status is None or not status.snapshot.unread_resources:
+        return None
+    return Phrase("part of the resource list could not be read")
 
 
 def nothing_down_text(state: ServiceState, *, is_sure: bool) -> str:
@@ -225,7 +238,7 @@ def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
             text = Phrase("{count} of {all} resources known to be running", **resources)
         else:
             text = Phrase("{count} of {all} resources running", **resources)
-        if not members.is_split:
+        if not (members.is_split or _unread_resources_text(data)):
             yield StateLine("plain", None, text, _running_fact_ids(data))
     yield from disabled_lines(data, state)
 

@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from itertools import groupby, pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.diagnosis.advice.bundles import redirect_to_bundle
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.logs_and_checks import JOURNAL_KERNEL_FILTER, system_log
 from ha_report.diagnosis.advice.nodes import LINKS, QUORUM, show_links
@@ -45,6 +46,7 @@ def for_this_cluster(data: ClusterData, steps: Iterable[str]) -> tuple[str, ...]
 
 
 def _adapt_command(data: ClusterData, command: Command) -> Command | None:
+    command = redirect_to_bundle(data, command)
     if is_heartbeat(data):
         command = {LINKS: show_links(data), QUORUM: _HEARTBEAT_NODES}.get(command, command)
     adapted = command if runs_pacemaker(data) else _without_pacemaker(data, command)

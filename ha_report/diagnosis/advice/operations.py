@@ -9,6 +9,7 @@ from shlex import quote
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.model.configuration import ConfiguredOperation
+from ha_report.diagnosis.advice.bundles import bundle_implying, default_timeout_steps
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, format_options, pcs_command_prefix
@@ -36,6 +37,9 @@ def set_timeout(
     data: ClusterData, resource: str, operation: str, interval_s: int | None, seconds: int
 ) -> Iterator[str]:
     """Yield the steps to set a longer timeout for an operation; `interval_s` is None if it is not known."""
+    if bundle_implying(data, resource):
+        yield from default_timeout_steps(resource, operation, seconds)
+        return
     configured = _operation(data, resource, operation, interval_s)
     pcs = _pcs_timeout_command(data, resource, operation, interval_s, seconds) if "pcs" in shells(data) else None
     if pcs and configured is None:

@@ -6,12 +6,12 @@ Sources: tools/crm_resource.c of Pacemaker 1.0 to 3.0; crm(8); pcs(8); Pacemaker
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.durations import parse_duration_ms
 from ha_report.cluster.config.lookups import configurations, parameters_of, parents_of, resource_of, states_of
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
 from ha_report.diagnosis.advice.shell_syntax import for_each_shell, format_options, pcs_command_prefix
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 
@@ -38,8 +38,6 @@ _PCS_WITH_DEFAULTS_UPDATE = (
     10,
     7,
 )  # pcs: "resource defaults update"; in older versions the attribute follows "defaults"
-_SECONDS = lazy_compile(r"(\d{1,9}) ?(ms|msec|s|sec|m|min|h|hr)?")
-_UNITS_S = {"ms": 0.001, "msec": 0.001, "m": 60, "min": 60, "h": 3600, "hr": 3600}
 _HOUR_S = 3600
 _MIN_FAILURE_TIMEOUT_HOURS = 4  # overnight failures must still be listed in the morning
 
@@ -115,8 +113,7 @@ def allow_more_time(data: ClusterData, resource: str, name: str, minimum: str, *
 
 def _seconds(text: str) -> int:
     """Convert a duration such as "90" or "2min" to seconds; 0 if it is invalid."""
-    match = _SECONDS.fullmatch(text.strip())
-    return round(int(match[1]) * _UNITS_S.get(match[2], 1)) if match else 0
+    return round((parse_duration_ms(text) or 0) / 1000)
 
 
 def delete_parameter(data: ClusterData, resource: str, name: str) -> tuple[Command, ...]:

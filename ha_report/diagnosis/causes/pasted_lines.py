@@ -19,7 +19,7 @@ from ha_report.cluster.nodes.ended_units import is_about_other_unit
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.time_tolerances import PASTED_TOGETHER_S, PROGRAM_CLOCKS_S
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.history.later_recovery import cluster_has_worked, cluster_recovered_after
+from ha_report.history.later_recovery import cluster_has_worked, cluster_recovered_after, is_cured_by_change
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER_DAEMONS
 from ha_report.logs.lines.message_clarity import clarity
@@ -104,6 +104,8 @@ def unresolved_lines(data: ClusterData) -> list[PastedLine]:
     """Return the `pasted_lines` after which the cluster did not recover, without repeats that differ only in numbers."""
     distinct_lines: dict[tuple[str | None, ...], PastedLine] = {}
     for line in pasted_lines(data):
+        if line.event and is_cured_by_change(data, line.event):
+            continue
         if not cluster_recovered_after(data, line.source, line.latest_us):
             distinct_lines.setdefault((line.node, line.writer, without_varying_numbers(line.message)), line)
     return list(distinct_lines.values())

@@ -13,7 +13,13 @@ from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
 from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
-from ha_report.cluster.operations.folded_failures import agent_message, failures, failures_at, is_result_logged
+from ha_report.cluster.operations.folded_failures import (
+    agent_message,
+    failures,
+    failures_at,
+    is_noise,
+    is_result_logged,
+)
 from ha_report.cluster.time_tolerances import PROGRAM_CLOCKS_S
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.pasted_lines import (
@@ -131,7 +137,11 @@ def _start_output(data: ClusterData, trouble: Trouble, node: str | None, period:
     """Return what the start before a monitor printed: an init script reports success although its program has failed."""
     if trouble.operation != "monitor":
         return []
-    output = (event for event in between(events_of(data, "agent-output"), *period) if event.writer == node)
+    output = (
+        event
+        for event in between(events_of(data, "agent-output"), *period)
+        if event.writer == node and not is_noise(event)
+    )
     own = (event for event in output if event.operation == "start" and event.base_resource == trouble.resource)
     return [line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type) for line in _agent_messages(own)]
 
@@ -334,6 +344,8 @@ def _may_concern(data: ClusterData, trouble: Trouble, line: PastedLine) -> bool:
 
     Its agent's lines count even on an unknown host, which may be anonymized.
     """
+    if line.event and line.event.kind == "agent-output" and is_noise(line.event):
+        return False
     is_understood = line.event is not None and line.event.kind not in _UNINTERPRETED_KINDS
     is_from_resource = line.writer is not None and line.writer == trouble.resource
     if trouble.resource and not is_from_resource and line.writer in named_resources(data):

@@ -16,6 +16,7 @@ from ha_report.cluster.operations.failure_wording import exit_status_clause
 from ha_report.cluster.operations.folded_failures import agent_message
 from ha_report.diagnosis.advice.command_type import concrete_values, fill_template
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
+from ha_report.diagnosis.advice.real_paths import real_paths
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.program_messages import messages_of
@@ -282,6 +283,7 @@ def _placeholder_values(
         names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
         names |= placeholder_values_in(clause_of(symptom_match.message))
     names |= {**symptom_match.groups, **trouble.named}
+    names = real_paths(data, trouble.node, symptom) | names
     if "InstanceName" in names:
         from ha_report.vendors.instances import sap_names  # noqa: PLC0415 - only for SAP
 

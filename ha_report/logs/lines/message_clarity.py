@@ -101,14 +101,15 @@ def without_harmless_errors(text: str) -> str:
 def clearest_message(messages: Sequence[str]) -> str | None:
     """Return the message that names a cause: the exception of a traceback, else the first that has a reason.
 
-    Without either it is the beginning of a traceback that was cut off, or the first message.  What a program writes later is
-    mostly a consequence.
+    Without either it is the beginning of a traceback that was cut off, the first complaint, or the first message.
+    What a program writes later is mostly a consequence.
     """
     candidates = [message for message in messages if not _FRAME.search(message)]
     exceptions = (message for message in candidates if _EXCEPTION.match(message))
     reasons = (message for message in candidates if clarity(message) >= Clarity.EVENT)
     crashes = (message for message in messages if message.startswith(_TRACEBACK))
-    return next(chain(exceptions, reasons, crashes, candidates), None)
+    complaints = (message for message in candidates if clarity(message) >= Clarity.TROUBLE)
+    return next(chain(exceptions, reasons, crashes, complaints, candidates), None)
 
 
 def reports_result_or_reaction(text: str) -> bool:

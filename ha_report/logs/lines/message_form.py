@@ -25,7 +25,10 @@ _SEARCH_PATH = lazy_compile(
     r"(?<= )/[^\s)]{1,200}(?: /[^\s)]{1,200}){4,}(?=\))"
 )  # a list of directories in parentheses
 # Agents log several lines of a program as one; a date or a level shows where the next began.
-_NEXT_LINE = lazy_compile(r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[[A-Z]{4,8}\])")
+_NEXT_LINE = lazy_compile(
+    r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[[A-Z]{4,8}\])"
+    r"|(?<=[\w)]) (?=nginx: (?:\[|configuration file ))"
+)
 _SYSLOG_HEADER = lazy_compile(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")
 _LEVEL = lazy_compile(
     r"(?=[\[:=<]|\b[ACDEFHINPSWdefinpw])(?:"  # a look-ahead for the first character makes the search three times as fast

@@ -9,7 +9,7 @@ from ha_report.files.safe_regex import lazy_compile
 
 _HIGHEST_PORT = 65535
 _PATH_CHARACTER = r"[\w.+@%~/-]|&(?![a-z]+;)(?=\w)"  # R&D, but no entity of XML and no operator of the shell
-_PATH = lazy_compile(rf"(?<![\w.:/*~-])/[\w.+@%~-](?:{_PATH_CHARACTER})*(?!{_PATH_CHARACTER}|\()")
+_PATH = lazy_compile(rf"(?:(?<![\w.:/*~-])|(?<=\bunix:))/[\w.+@%~-](?:{_PATH_CHARACTER})*(?!{_PATH_CHARACTER}|\()")
 _RELATIVE_PATH = lazy_compile(r"(?<![\w./])\./([\w.+-]*\w)")
 _ADDRESS = lazy_compile(
     r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\.?\d)|(?<![\w:])(?:[0-9a-fA-F]{0,4}:){2,7}[0-9a-fA-F]{1,4}\b"

@@ -10,6 +10,7 @@ from datetime import datetime, timedelta, timezone
 from functools import lru_cache, reduce
 from typing import TYPE_CHECKING, Any
 
+from ha_report.cluster.config.durations import UNITS_MS, parse_duration_ms
 from ha_report.files.safe_regex import lazy_compile
 
 if TYPE_CHECKING:
@@ -23,9 +24,7 @@ _FALSE = frozenset({"false", "off", "no", "n", "0"})
 _INFINITE = {"INFINITY": INFINITY, "+INFINITY": INFINITY, "-INFINITY": -INFINITY}
 _NUMBER = lazy_compile(r"\s*([+-]?\d{1,18})")
 _INTERVAL = lazy_compile(r"\s*(\d{1,12})\s*([a-zA-Z]*)")
-_ISO_DURATION = lazy_compile(r"P(?:(\d{1,9})D)?(?:T(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})S)?)?")
-_UNITS_MS = {"": 1000, "s": 1000, "sec": 1000, "ms": 1, "msec": 1, "us": 0.001, "usec": 0.001}
-_UNITS_MS |= {"m": 60_000, "min": 60_000, "h": 3_600_000, "hr": 3_600_000, "d": 86_400_000}
+_UNITS_MS = UNITS_MS | {"d": 86_400_000}
 _ORDINAL = lazy_compile(r"(\d{4})-?(\d{3})(?!\d)(?:T(.*))?")
 _DIGITS = lazy_compile(r"(\d+)")
 
@@ -114,10 +113,8 @@ def milliseconds(text: str | None) -> int:
     """Parse a duration such as 10, 5min or PT1H; 0 if `text` is not one."""
     if not text:
         return 0
-    iso = _ISO_DURATION.fullmatch(text)
-    if iso:
-        days, hours, minutes, seconds = map(int, iso.groups("0"))
-        return (((days * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000
+    if text.startswith("P"):
+        return parse_duration_ms(text) or 0
     match = _INTERVAL.match(text)
     return int(int(match[1]) * _UNITS_MS.get(match[2].lower(), 0)) if match else 0
 

@@ -12,7 +12,8 @@ from ha_report.cluster.model.core import Evidence, Source, base_name
 from ha_report.cluster.nodes.partitions import partitions
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.operations.found_running import found_running
-from ha_report.cluster.time_order import is_after
+from ha_report.cluster.time_order import is_after, known_times
+from ha_report.cluster.time_tolerances import EDGE_OF_TROUBLE, ONE_GATHERING
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.causes.deciding_line import concurrent_error
@@ -27,18 +28,20 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.of_nodes import absent_facts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.absences import absence_at
+from ha_report.history.last_state import is_node_up
 from ha_report.history.later_recovery import end_of_set_up, is_during_set_up
 from ha_report.history.remaining_effects import membership_after, rejoined_after_boot
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Topic
-from ha_report.times import utc
+from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
 from ha_report.troubles.model import TroubleKind
 
 _MAX_QUOTED = 4  # lines of each problem
+_FEWEST_REPORTS = 3  # of a problem that counts as repeated
 _MEMBERSHIP_DAEMONS = ("corosync", "pacemakerd", "heartbeat")  # a node is a member only while these run
 _SBD_LATENCY_SYMPTOM = "sbd-disk-late"
 _TIMEOUT = lazy_compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
@@ -120,7 +123,11 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, ove
         parts=(*parts, *concurrent_errors, *_history_parts(data, problem)),
         node=problem.node,
         resource=problem.names.get("resource"),
-        claim=Claim(over_us=over_us, resources=tuple(named_resources(data) & set(problem.names.values()))),
+        claim=Claim(
+            over_us=over_us,
+            resources=tuple(named_resources(data) & set(problem.names.values())),
+            still_reported_by=first.program if over_us is None and _is_still_reported(data, problem) else None,
+        ),
         time=utc(problem.first_us),
         evidence=evidence,
     )
@@ -131,6 +138,18 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, ove
     )
     before = card.remedy if card else tuple(first_steps)
     return investigate_draft(data, offer, draft, trouble, frame._replace(before=before), symptom_match)
+
+
+def _is_still_reported(data: ClusterData, problem: DaemonProblem) -> bool:
+    """Say whether a node that is up repeats a problem, and the next report is not overdue when the files end."""
+    end_us = data.window_us[1]
+    if end_us is None or problem.restarted or not (problem.node and is_node_up(data, problem.node)):
+        return False
+    times = sorted({time_us // SECOND * SECOND for time_us in known_times(problem.events)})
+    if len(times) < _FEWEST_REPORTS or times[-1] - times[0] < EDGE_OF_TROUBLE:
+        return False
+    pause_us = min(times[-1] - times[-2], times[-2] - times[-3])
+    return end_us - times[-1] <= pause_us + ONE_GATHERING
 
 
 def _concurrent_error_parts(data: ClusterData, problem: DaemonProblem) -> Iterator[Part]:

@@ -217,14 +217,16 @@ def _agent_error_findings(
     # A log with results of operations would also have the failure.
     has_operation_results = any(event.writer == node for event in events_of(data, "operation-result"))
     confirm = tuple(confirm_off(data, target)) if target else ()
-    offer = Cause(kind=CauseKind.RULE, basis=Basis.STATED, confidence=LIKELY, clause=title_for(device_error(trouble)))
+    error = device_error(trouble)
+    deciding = [event for event in trouble.reports if error and error.removesuffix("...") in event.text][:1]
+    offer = Cause(kind=CauseKind.RULE, basis=Basis.STATED, confidence=LIKELY, clause=title_for(error))
     draft = Finding(
         severity="warning" if has_operation_results else "error",
         parts=tuple(_unknown_result_parts(data, target)),
         resource=device,
         node=target or node,
         time=utc((request or lines[0]).time_us),
-        evidence=quotes(data, [*trouble.reports[:3], request]),
+        evidence=quotes(data, [*deciding, *trouble.reports[:3], request]),
         remedy=(*device_repair_steps(data, device, target), *confirm),
         verify=(fence_devices_now(data), watch(data)),
     )

@@ -25,6 +25,7 @@ from ha_report.history.later_recovery import (
     cluster_recovered_after,
     end_of_set_up,
     is_about_unnamed_dc,
+    is_cured_by_change,
     is_during_set_up,
     is_node_accounted_for,
 )
@@ -105,6 +106,8 @@ def _is_still_relevant(data: ClusterData, event: Event) -> bool:
     if is_during_set_up(event.time_us, end_of_set_up(data)) or (event.time_us is None and collected_nodes(data)):
         return False
     if is_about_other_unit(data, event.program, event.text) and not _ends_log_without_cluster(data, event):
+        return False
+    if is_cured_by_change(data, event):
         return False
     source = Source(event.file, event.line)
     return not (

@@ -25,6 +25,7 @@ from ha_report.history.later_recovery import (
     cluster_has_worked,
     cluster_recovered_after,
     end_of_set_up,
+    is_cured_by_change,
     is_during_set_up,
 )
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
@@ -86,7 +87,7 @@ def _cluster_errors(data: ClusterData, covered: set[str]) -> list[_ErrorGroup]:
     set_up_us = end_of_set_up(data)
     for event, normalized_text in _errors(data).items():
         if normalized_text not in covered and not (
-            is_during_set_up(event.time_us, set_up_us) or is_harmless(event.text)
+            is_during_set_up(event.time_us, set_up_us) or is_harmless(event.text) or is_cured_by_change(data, event)
         ):
             writer = event.base_resource or event.program or crashed_script(event.text)
             groups[writer, event.writer, normalized_text].append(event)
@@ -139,6 +140,8 @@ def _with_pasted_errors(data: ClusterData, error_groups: list[_ErrorGroup]) -> l
 
 def _is_warning(line: PastedLine) -> bool:
     """Say whether a line is a warning, or describes a problem without a level or at the level INFO."""
+    if line.event and line.event.kind == "setup-policy":  # it only repeats a setting
+        return False
     if line.event and line.event.kind == "daemon-warning":
         return True
     if line.writer is None:

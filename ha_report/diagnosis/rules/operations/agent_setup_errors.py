@@ -47,7 +47,7 @@ from ha_report.wording.phrases import listed
 
 _MISSING_PROGRAM = lazy_compile(
     r"(?P<program>[\w./+-]+(?: httpd)? program not found|couldn't find command: \S+|Cannot execute '[^']+'|\S+ not installed|"
-    r"[\w./-]+: No such file or directory|\S+ not found or is not an executable)"
+    r"(?<![\w./-])(?!(?:\d+|failed|[Ee]rror):)[\w./-]+: No such file or directory|\S+ not found or is not an executable)"
 )
 # The agent's file exists but cannot be run: services_linux.c of Pacemaker 2.1 and later, and of 1.1.
 _NOT_EXECUTABLE = lazy_compile(r"unable to execute file|Cannot execute '[^']+': Permission denied")

@@ -12,7 +12,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes, results_of
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
-from ha_report.cluster.operations.failed_and_healthy_periods import timeout_ms_in
+from ha_report.cluster.operations.failed_and_healthy_periods import shorter_timeout_ms, timeout_ms_in
 from ha_report.cluster.operations.failure_wording import (
     reported_reason,
 )
@@ -65,6 +65,8 @@ def _is_timeout(failure: Failure) -> bool:
 def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     limit, source = _timeout_ms(data, first, first.time_us)
+    if earlier_limit := shorter_timeout_ms(first, limit):
+        limit, source = earlier_limit, None
     present_limit, _ = _timeout_ms(data, first, None)
     is_raised = bool(limit and present_limit and present_limit > limit)
     after_limit = Phrase(" after {seconds} s", seconds=f"{limit / 1000:.10g}") if limit else ""

@@ -1,0 +1,35 @@
+"""Finds where a node keeps the files for which a symptom names a default path: distributions differ."""
+
+from pathlib import PurePosixPath
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.nodes.node_paths import statuses_of
+from ha_report.diagnosis.advice.symptom_steps import command_of
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.knowledge.model import CommandStep, Shell, Symptom
+
+_DEFAULT_PATH = lazy_compile(r"\{(\w+)\|(/[\w./-]+)\}")
+
+
+def real_paths(data: ClusterData, node: str | None, symptom: Symptom) -> dict[str, str]:
+    """Return values for placeholders such as "{config|/etc/dhcpd.conf}", where the node has one such file."""
+    if node is None:
+        return {}
+    commands = (command_of(step) for step in symptom.steps if isinstance(step, CommandStep | Shell))
+    paths = {}
+    for name, default in _DEFAULT_PATH.findall(" ".join([*symptom.sentences, *commands])):
+        files = _namesakes(data, node, PurePosixPath(default))
+        if len(files) == 1 and name not in symptom.title_names:  # a title may be about the missing default
+            paths[name] = files[0]
+    return paths
+
+
+def _namesakes(data: ClusterData, node: str, default: PurePosixPath) -> list[str]:
+    """Return the node's files with the same name, below the same top-level directory."""
+    return [
+        path
+        for path, status in statuses_of(data, node).items()
+        if status.kind == "file"
+        and path.endswith(f"/{default.name}")
+        and PurePosixPath(path).parts[:2] == default.parts[:2]
+    ]
