@@ -40,7 +40,7 @@ _INTEGER_COLUMNS = ("exec_ms", "interval_ms", "call", "rc")
 _CHANGE_COLUMNS = "time since node user command kind effect subject name before after resources text sources".split()
 _INCIDENT_COLUMNS = (
     "number begin end lasts service least_seconds most_seconds response title finding"
-    " services phases longest_phase reasons fence_race ended_by facts"
+    " services phases longest_phase reasons fence_race ended_by facts account"
 ).split()
 _TIME_BOUNDS = ("begin_earliest", "begin_latest", "end_earliest", "end_latest")
 _FACT_COLUMNS = [

@@ -82,8 +82,8 @@ def build_report(
     report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in data.strangers)
     report.older_failures = older_failures(data, shown, report.verdict)
     report.differences = tuple(differences_of(data, shown))
-    report.postmortem = postmortem_of(data, report, story_steps)
-    report.tabs = () if chosen else other_tabs(data, report, story_steps)
+    report.postmortem = postmortem_of(data, report)
+    report.tabs = () if chosen else other_tabs(data, report)
     return in_original_lines(report, data.line_maps)
 
 

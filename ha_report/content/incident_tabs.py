@@ -9,7 +9,6 @@ from ha_report.content.postmortem.build_postmortem import postmortem_of
 from ha_report.content.summary.build_summary import state_lines_for
 from ha_report.content.summary.told_incident import incident_verdict, leading_finding
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.story.model import FactStep
 from ha_report.incidents.story.outdated import is_older_than_logs
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.results.finding import Finding
@@ -32,7 +31,7 @@ def with_evidence_for_tabs(data: ClusterData, findings: Sequence[Finding]) -> li
     return list(map(completed, findings))
 
 
-def other_tabs(data: ClusterData, report: Report, story: Sequence[FactStep]) -> tuple[IncidentTab, ...]:
+def other_tabs(data: ClusterData, report: Report) -> tuple[IncidentTab, ...]:
     """Return a tab for each incident in the logs besides the one that the report tells."""
     by_number, tabs = findings_by_number(data, report.findings), []
     for incident, entry in zip(incidents_of(data)[-MAX_TABS:], report.incidents[-MAX_TABS:], strict=True):
@@ -48,7 +47,7 @@ def other_tabs(data: ClusterData, report: Report, story: Sequence[FactStep]) -> 
             verdict=verdict,
             findings=findings,
             state_lines=state_lines_for(data, report.state, verdict, incident),
-            postmortem=postmortem_of(data, replace(report, verdict=verdict, told=entry.number), story),
+            postmortem=postmortem_of(data, replace(report, verdict=verdict, told=entry.number)),
         )
         tabs.append(tab)
     return tuple(tabs)

@@ -14,12 +14,6 @@ def planned_stop_before(data: ClusterData, outage: Fact) -> Fact | None:
     return _stops_by_end(data).get((outage.resource, outage.begin))
 
 
-def since_planned_stop(data: ClusterData, outage: Fact) -> Fact:
-    """Return an outage extended back to the planned stop that it continues, if any."""
-    stop = planned_stop_before(data, outage)
-    return outage._replace(begin=stop.begin) if stop else outage
-
-
 @per_cluster
 def _stops_by_end(data: ClusterData) -> dict[tuple[str | None, Bounds], Fact]:
     outages = facts_of(data, FactKind.DOWN)

@@ -16,7 +16,7 @@ from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.history.time_bounds import Bounds
+from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.fence_races import delay_statement, delays_between, race_statements
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
@@ -24,8 +24,9 @@ from ha_report.incidents.nowhere_to_run import change_at, obstacles_during, why_
 from ha_report.incidents.outage_phases import OutagePhase, PhaseKind, PhaseStretch, noticed_trouble, phases_of
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import duration_text
 from ha_report.wording.statements import Statement, describe_end, describe_start, statement_of
-from ha_report.wording.times import duration_text, time_formatter
+from ha_report.wording.times import time_formatter
 
 MAX_OTHER_COURSES = 20  # each may take runs of the scheduler
 _WAITS = (PhaseKind.NOWHERE_TO_RUN, PhaseKind.FENCING)  # which can last until somebody steps in
@@ -41,6 +42,7 @@ class RecoveryCourse(NamedTuple):
     longest: PhaseKind | None = None
     reasons: tuple[Statement, ...] = ()  # what set the longest phase, and why the service had nowhere to run
     obstacles: tuple[Statement, ...] = ()  # those of `reasons` that say why it had nowhere to run
+    stranded: Bounds = Bounds()  # when its longest time with nowhere to run began
     race: tuple[Statement, ...] = ()
     replication: tuple[Statement, ...] = ()  # whether SAP's replicas could take over
     ended_by: Statement | None = None  # None: the cluster ended it unaided, it is not over, or the files do not say
@@ -82,6 +84,7 @@ def _course_of_outage(data: ClusterData, incident: Incident, outage: ServiceOuta
         longest=longest.kind,
         reasons=tuple(chain.from_iterable(reasons.values())),
         obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
+        stranded=at(next((each.longest.begin_us for each in phases if each.kind is PhaseKind.NOWHERE_TO_RUN), None)),
         ended_by=_ending(data, incident, outage, phases) if outage.end else None,
     )
 

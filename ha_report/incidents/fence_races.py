@@ -15,9 +15,8 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incidents.model import Incident
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
+from ha_report.wording.phrases import duration_text, listed
 from ha_report.wording.statements import Statement, statement_of
-from ha_report.wording.times import duration_text
 
 _DELAY = lazy_compile(r"(\d{1,9})(m?)s")
 _DELAY_PARTS = lazy_compile(r"(?:requested_delay=(\d{1,9})s,? )?base=(\d{1,9})m?s,? max=(\d{1,9})")

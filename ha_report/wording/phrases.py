@@ -1,12 +1,16 @@
 """Parts of sentences: lists of names, numbers with a noun, times of day, and messages of agents."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import reduce
 from itertools import islice
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
+
+_UNITS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
+_DECIMALS_BELOW_S = 10
+_MAX_OF_A_UNIT = 100  # "95 s", but "1.8 min"
 
 _QUOTE = lazy_compile(r"(?<!\w)['`]|'(?!\w)")  # not the apostrophe in a word
 _MAX_QUOTE_LENGTH = 200  # characters; a longer message is a dump
@@ -85,3 +89,11 @@ def join_escaped_lines(text: str) -> str:
 def shortened(text: str) -> str:
     """Return a message for quoting in a sentence: truncated if long, and without its full stop."""
     return (text if len(text) <= _MAX_QUOTE_LENGTH else text[:_MAX_QUOTE_LENGTH].rsplit(" ", 1)[0]).rstrip(".! ")
+
+
+def duration_text(seconds: float, rounded: Callable[[float], int] = round) -> str:
+    """Return "0.2 s", "45 s", "2.6 min", "5 h", "4.5 days".  A lower bound has to be `rounded` down, an upper one up."""
+    size, template = next(unit for unit in _UNITS if seconds < _MAX_OF_A_UNIT * unit[0] or unit is _UNITS[-1])
+    if size == 1 and seconds >= _DECIMALS_BELOW_S:
+        return Phrase(template, count=str(rounded(seconds)))
+    return Phrase(template, count=f"{rounded(seconds * 10 / size) / 10:,.1f}".removesuffix(".0"))

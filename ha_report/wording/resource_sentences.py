@@ -177,18 +177,11 @@ def _describe_unpromoted_state(slots: Slots) -> Phrase:
 
 
 def _describe_move(slots: Slots) -> Phrase:
-    what = Phrase("{resources} moved from {source} to {node} {when|}", source=listed(slots.fact.others), **slots.words)
-    return _with_downtime(what, slots)
+    return Phrase("{resources} moved from {source} to {node} {when|}", source=listed(slots.fact.others), **slots.words)
 
 
 def _describe_restart(slots: Slots) -> Phrase:
-    return _with_downtime(Phrase("{resources} started again on {node} {when|}", **slots.words), slots)
-
-
-def _with_downtime(what: Phrase, slots: Slots) -> Phrase:
-    if slots.length:
-        return Phrase("{what}, down {length}", what=what, length=slots.length)
-    return what
+    return Phrase("{resources} started again on {node} {when|}", **slots.words)
 
 
 def _describe_double_run(slots: Slots) -> Phrase:

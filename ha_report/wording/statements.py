@@ -8,9 +8,8 @@ from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
-from ha_report.facts.all_facts import fact_with_id, facts_of
+from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.facts.planned_stops import since_planned_stop
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
@@ -73,25 +72,22 @@ class WordedFact(NamedTuple):
 
 def all_facts(data: ClusterData) -> tuple[WordedFact, ...]:
     """Return all facts in order of time, each with its sentence."""
-    return tuple(WordedFact(fact, _sentence_of(data, fact)) for fact in facts_of(data))
+    return tuple(WordedFact(fact, _sentence_of(fact)) for fact in facts_of(data))
 
 
-def _sentence_of(data: ClusterData, fact: Fact) -> Phrase:
+def _sentence_of(fact: Fact) -> Phrase:
     if fact.lasts and (state := describe_state([fact])):
         return state.text
-    return _start_text([fact], _downtimes(data, [fact]), TimeWord)
+    return _start_text([fact], TimeWord)
 
 
-def describe_start(data: ClusterData, facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement:
+def describe_start(data: ClusterData, facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement:  # noqa: ARG001
     """Describe in the past tense how similar facts began; without a `clock`, omit the time."""
-    downtimes = _downtimes(data, facts)
-    return statement_of(_start_text(facts, downtimes, clock), (*facts, *downtimes))
+    return statement_of(_start_text(facts, clock), facts)
 
 
-def _start_text(facts: Sequence[Fact], downtimes: Sequence[Fact], clock: TimeFormatter | None) -> Phrase:
+def _start_text(facts: Sequence[Fact], clock: TimeFormatter | None) -> Phrase:
     slots = _slots(facts, [*map(displayed_time, facts)], clock)
-    if downtimes:
-        slots = slots._replace(length=_common_length(downtimes))
     return _START_WORDINGS[facts[0].kind](slots) or Phrase("")
 
 
@@ -227,16 +223,6 @@ def _nodes(facts: Sequence[Fact]) -> tuple[str, ...]:
 
 def _joins_group(run: list[Fact], fact: Fact) -> bool:
     return _is_simultaneous(run[0], fact) and fact.resource != run[-1].resource and fact.resource != run[0].resource
-
-
-def _downtimes(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
-    """Return the outage before each move or restart; empty unless all have one, as they share a sentence."""
-    if facts[0].kind not in _TRANSFERS:
-        return []
-    outages = [fact_with_id(data, fact.follows) for fact in facts if fact.kind in _TRANSFERS and fact.follows]
-    if len(outages) == len(facts) and all(outage.kind is FactKind.DOWN for outage in outages):
-        return [since_planned_stop(data, outage) for outage in outages]
-    return []
 
 
 def _statement_from_table(

@@ -10,12 +10,9 @@ from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW, WIDE
 from ha_report.history.time_bounds import Bounds
 from ha_report.times import SECOND, TimeWord, instant
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import duration_text
 
 TimeFormatter = Callable[[int], str]  # formats a time, with its date if the reader needs it
-_UNITS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
-_DECIMALS_BELOW_S = 10
-_MAX_OF_A_UNIT = 100  # "95 s", but "2 min"
-_CLOSE_BOUNDS_RATIO = 1.25  # bounds within this factor are shown as "about" their middle
 
 
 @per_cluster
@@ -42,6 +39,11 @@ def when_phrase(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -
     if may_round and latest_us - earliest_us <= APPROXIMATE_TIME:
         return Phrase("at about {time}", time=clock(latest_us))
     return Phrase("between {earliest} and {latest}", earliest=clock(earliest_us), latest=clock(latest_us))
+
+
+def is_vague(time: Bounds) -> bool:
+    """Say whether a time is too uncertain to be given as a single one."""
+    return time.width_us is None or time.width_us > APPROXIMATE_TIME
 
 
 def since_phrase(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:
@@ -78,46 +80,6 @@ def common_since_phrase(times: list[Bounds], clock: TimeFormatter) -> str:
     return since_phrase(enclosing_bounds(times), clock, may_round=not are_apart(times))
 
 
-@lru_cache(maxsize=1024)  # an outage appears both by itself and with the start that ended it
-def for_how_long(length: Bounds) -> str:
-    """Return "for 34 s", "for about 34 s", "for 7 s to 37 s", "for at least 7 s"; nothing for an unknown length."""
-    least_us, most_us = length.earliest_us or 0, length.latest_us
-    if most_us is not None and most_us < SECOND:
-        return Phrase("for less than 1 s")
-    if most_us is not None and most_us - least_us <= SECOND:
-        return Phrase("for {length}", length=duration_text((least_us + most_us) / 2 / SECOND))
-    if most_us is not None and most_us <= least_us * _CLOSE_BOUNDS_RATIO:
-        return Phrase("for about {length}", length=duration_text((least_us + most_us) / 2 / SECOND))
-    if least_us < SECOND:
-        if most_us is None:
-            return ""
-        return Phrase("for at most {length}", length=duration_text(most_us / SECOND, math.ceil))
-    if most_us is None or most_us - least_us > WIDEST_RANGE:
-        return Phrase("for at least {length}", length=duration_text(least_us / SECOND, math.floor))
-    return Phrase(
-        "for {least} to {most}",
-        least=fine_duration_text(least_us / SECOND, math.floor),
-        most=fine_duration_text(most_us / SECOND, math.ceil),
-    )
-
-
-def duration_text(seconds: float, rounded: Callable[[float], int] = round) -> str:
-    """Return "0.2 s", "45 s", "12 min", "5 h", "3 days".  A lower bound has to be `rounded` down, an upper one up."""
-    if seconds < _DECIMALS_BELOW_S:
-        return Phrase("{count} s", count=f"{rounded(seconds * 10) / 10:.1f}".removesuffix(".0"))
-    size, template = next(unit for unit in _UNITS if seconds < _MAX_OF_A_UNIT * unit[0] or unit is _UNITS[-1])
-    return Phrase(template, count=f"{rounded(seconds / size):,}")
-
-
-def fine_duration_text(seconds: float, rounded: Callable[[float], int] = round) -> str:
-    """Return "45 s", "2.6 min" or "1.8 h": for downtime, whole minutes and hours are too coarse."""
-    if seconds < _MAX_OF_A_UNIT:
-        return duration_text(seconds, rounded)
-    if seconds < _MAX_OF_A_UNIT * 60:
-        return Phrase("{count} min", count=f"{rounded(seconds / 6) / 10:g}")
-    return Phrase("{count} h", count=f"{rounded(seconds / 360) / 10:,g}")
-
-
 def enclosing_bounds(times: list[Bounds]) -> Bounds:
     """Return the smallest bounds that contain all of `times`."""
     if len(times) == 1:
@@ -126,3 +88,30 @@ def enclosing_bounds(times: list[Bounds]) -> Bounds:
     earliest_us = min(earliest) if len(earliest) == len(times) else None
     latest_us = max(latest) if len(latest) == len(times) else None
     return Bounds(earliest_us, latest_us)
+
+
+def length_text(length: Bounds) -> str:
+    """Return "34 s", "7 s to 37 s", "at least 7 s", "at most 9 s" or "not known"."""
+    least_s = (length.earliest_us or 0) / SECOND
+    least = duration_text(least_s, math.floor)
+    if length.latest_us is None:
+        if least_s >= 1:
+            return Phrase("at least {length}", length=least)
+        return Phrase("not known")
+    most_s = length.latest_us / SECOND
+    if most_s - least_s <= 1 or duration_text(least_s) == duration_text(most_s):
+        return duration_text((least_s + most_s) / 2)
+    most = duration_text(most_s, math.ceil)
+    if least_s < 1:
+        return Phrase("at most {length}", length=most)
+    return Phrase("{least} to {most}", least=least, most=most)
+
+
+@lru_cache(maxsize=1024)
+def for_how_long(length: Bounds) -> str:
+    """Return "for 34 s" and the like; nothing for an unknown length."""
+    if length.latest_us is None and (length.earliest_us is None or length.earliest_us < SECOND):
+        return ""
+    if length.latest_us is not None and length.latest_us < SECOND:
+        return Phrase("for less than 1 s")
+    return Phrase("for {length}", length=length_text(length))

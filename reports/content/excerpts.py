@@ -141,11 +141,6 @@ def story_step(step: FactStep) -> StoryStep:
     )
 
 
-def key_steps(story: Sequence[StoryStep], most: int) -> list[StoryStep]:
-    """Return up to `most` important steps, in order of time."""
-    return [story[number] for number in sorted(important_step_indexes(story, most))]
-
-
 def important_step_indexes(story: Sequence[StoryStep], most: int) -> set[int]:
     """Return the numbers of the steps to show: the failure, the fencing, the last step, other errors, and what is near them."""
     if len(story) <= most:

@@ -251,7 +251,8 @@ class Report(Summary):
     def also_found(self) -> tuple[Finding, ...]:
         """The pressing findings, except those that are listed as other incidents."""
         listed = {id(self.findings[entry.finding]) for entry in self.other_incidents if entry.finding is not None}
-        return tuple(each for each in self.pressing_findings if each.claim.outages or id(each) not in listed)
+        pressing = (each for each in self.pressing_findings if each is not self.verdict.fault)
+        return tuple(each for each in pressing if each.claim.outages or id(each) not in listed)
 
     @property
     def headlines(self) -> tuple[Finding, ...]:

@@ -8,6 +8,7 @@ from ha_report.times import utc
 from reports.exports.json_values import bounds_entry, iso_or_none, seconds_entry, source_entry
 
 if TYPE_CHECKING:
+    from ha_report.incidents.account.model import AccountLink
     from ha_report.incidents.course import RecoveryCourse
     from ha_report.wording.statements import Statement
     from reports.incident_list.model import IncidentEntry
@@ -25,6 +26,7 @@ def incident_entry(entry: IncidentEntry) -> dict[str, Any]:
         "finding": entry.finding,
         "response": str(entry.response) or None,
         "services": [{"service": name, "seconds": seconds_entry(length)} for name, length in entry.downtimes],
+        "account": [_link_entry(link) for link in entry.account],
         **_course_entry(course),
         "fence_race": [_statement_entry(statement) for statement in course.race],
         "replication": [_statement_entry(statement) for statement in course.replication],
@@ -33,6 +35,17 @@ def incident_entry(entry: IncidentEntry) -> dict[str, Any]:
             for other in entry.other_courses
         ],
         "facts": list(entry.facts),
+    }
+
+
+def _link_entry(link: AccountLink) -> dict[str, Any]:
+    return {
+        "role": link.role.value,
+        "time": bounds_entry(link.time),
+        "node": link.node,
+        "cause": str(link.title) if link.title else None,
+        "holds": link.holds,
+        **_statement_entry(link.statement),
     }
 
 

@@ -1,10 +1,12 @@
 """A finding as all outputs lay it out: its explanation in labelled parts, and the labels beside its title."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from itertools import filterfalse, groupby
 from typing import NamedTuple
 
+from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incidents.account.model import AccountLink
 from ha_report.logs.lines.message_form import elide_around_error
 from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase, with_words, words_in
@@ -61,6 +63,19 @@ def parts_not_in_state_lines(subject: Finding | Verdict, summary: Summary) -> li
         return part.aspect is Aspect.IMPACT and bool(part.facts) and reported_facts.issuperset(part.facts)
 
     return _without_parts(labelled_parts(subject), is_reported)
+
+
+def parts_not_in_account(groups: list[LabelledParts], links: Sequence[AccountLink]) -> list[LabelledParts]:
+    """Return an explanation without the impact and the changes that the account beside it tells."""
+    facts = {fact for link in links for fact in link.statement.facts}
+    lines = {source for link in links if link.kind is FactKind.CHANGED for source in link.statement.sources}
+
+    def is_told(part: Part) -> bool:
+        if part.aspect is Aspect.CHANGED and not part.is_trigger:
+            return any((line.file, line.line) in lines for line in part.proof[:1])
+        return part.aspect is Aspect.IMPACT and bool(part.facts) and facts.issuperset(part.facts)
+
+    return _without_parts(groups, is_told)
 
 
 def parts_not_in_proof(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:

@@ -29,6 +29,7 @@ from reports.html.environment import environment, escaped, render_page
 from reports.html.incident_strip import shown_period, strip_marks, ticket_of
 from reports.html.markup import event_table_rows, highlight_words, number_html, path_printer, time_element
 from reports.html.placement_table import PlacementTable
+from reports.incident_list.account_rows import screen_rows
 from reports.incident_list.entry_texts import downtime_text, notable_recovery_rows, services_text
 from reports.markdown import ticket
 from reports.postmortem.as_markdown import text_of
@@ -107,6 +108,7 @@ def render(
         ticket_of=partial(ticket_of, report, language),
         strip=strip_marks(report) if report.tabs else [],
         shown_period=partial(shown_period, report),
+        account_rows=screen_rows,
         recovery_rows=notable_recovery_rows,
         downtime_text=downtime_text,
         services_text=services_text,

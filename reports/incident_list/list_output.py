@@ -8,9 +8,10 @@ from typing import NamedTuple
 
 from ha_report.times import TimeWord, local, utc
 from ha_report.translation import Phrase
+from ha_report.wording.times import length_text
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import iso_or_none, seconds_entry
-from reports.incident_list.entry_texts import downtime_text, length_text, services_text
+from reports.incident_list.entry_texts import downtime_text, services_text
 from reports.incident_list.model import IncidentEntry, ServiceAvailability
 from reports.terminal.style import Terminal, display_width, padded
 from reports.text.control_characters import one_line

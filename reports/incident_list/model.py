@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.course import RecoveryCourse
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import short_title
@@ -22,10 +23,11 @@ class IncidentEntry(NamedTuple):
     finding: int | None  # the position of the finding that has the title
     facts: tuple[str, ...]
     so_far: Bounds | None = None  # the downtime of the first service up to the end of the files, if it is still down
+    account: tuple[AccountLink, ...] = ()
     course: RecoveryCourse = RecoveryCourse()
     other_courses: tuple[RecoveryCourse, ...] = ()  # only of the incident that a report tells
     proof: tuple[Evidence, ...] = ()  # of a finding's title; masking needs the lines that it quotes
-    setback: str | None = None  # the title of the later failure that kept the service down
+    setback: str | None = None  # the title of the first obstacle with a cause of its own
     is_maintenance: bool = False  # the cluster would not have seen an outage
 
     @property

@@ -1,13 +1,14 @@
 """A finding in Markdown: cause, remedy, proof and references."""
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incidents.account.model import AccountLink
 from ha_report.results.finding import Aspect, Finding
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import with_clues
-from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts
+from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, parts_not_in_account
 from reports.findings.remedy_steps import MILD_EFFECTS, RemedyStep, StepCommand, group_under_headings, numbered_steps
 from reports.markdown.escaping import code_block, escaped, shortened
 from reports.summary.summary_data import Verdict
@@ -40,9 +41,11 @@ def finding_lines(
     yield from reference_lines(finding, say)
 
 
-def explanation_blocks(subject: Finding | Verdict, say: Language, printed: set[str]) -> Iterator[list[str]]:
-    """Yield the lines of each part of an explanation, without the sentences that are in `printed`."""
-    own_parts = labelled_parts(subject)
+def explanation_blocks(
+    subject: Finding | Verdict, say: Language, printed: set[str], account: Sequence[AccountLink] = ()
+) -> Iterator[list[str]]:
+    """Yield the lines of each part of an explanation, without what is in `printed` or in the `account`."""
+    own_parts = parts_not_in_account(labelled_parts(subject), account)
     finding = subject.finding if isinstance(subject, Verdict) else subject
     for labelled in with_clues(own_parts, finding):
         label = f"**{prose(labelled.label, say)}:**"

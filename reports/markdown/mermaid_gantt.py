@@ -17,7 +17,7 @@ from reports.content.report_data import Bar, Lane, Mark, Report
 from reports.markdown.escaping import shortened
 from reports.text.control_characters import one_line
 from reports.text.language import Language
-from reports.timeline.layout import STEPS_S, duration_text
+from reports.timeline.layout import STEPS_S, bar_length_text
 
 Window = tuple[datetime, datetime]
 
@@ -187,7 +187,7 @@ def with_duration(row: GanttRow, window: Window, say: Language) -> GanttRow:
         return row
     if row.outage:
         return row._replace(text=f"{row.text} {say.text(for_how_long(row.outage.length))}".rstrip())
-    length = duration_text(row.begin, row.end)
+    length = bar_length_text(row.begin, row.end)
     return row._replace(text=say("{state} for {duration}", state=row.text, duration=length))
 
 

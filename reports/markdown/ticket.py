@@ -6,7 +6,9 @@ The state, the cause, the steps and the evidence are visible; the sequence of ev
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
+from ha_report.translation import Phrase
 from reports.content.report_data import Report
+from reports.incident_list.account_rows import screen_rows
 from reports.incident_list.entry_texts import notable_recovery_rows
 from reports.markdown import details, evidence
 from reports.markdown.escaping import MarkdownSection, byte_size, code_block
@@ -113,7 +115,9 @@ def headline_blocks(report: Report, say: Language) -> Iterator[list[str]]:
         state.append(item)
     if state:
         yield [*state, ""]
-    yield [f"# {prose(report.verdict.sentence, say)}", ""]
+    yield [f"# {prose(report.verdict.headline, say)}", ""]
+    if report.verdict.fault:
+        yield [certainty_line(report.verdict.fault, say), "", f"**{prose(report.verdict.sequel, say)}**", ""]
 
 
 def cause_and_remedy_blocks(report: Report, say: Language, printed: set[str]) -> Iterator[list[str]]:
@@ -123,7 +127,11 @@ def cause_and_remedy_blocks(report: Report, say: Language, printed: set[str]) ->
         yield [certainty_line(verdict.finding, say), ""]
     if agents := evidence.agents_line(report):
         yield [prose(agents, say), ""]
-    yield from explanation_blocks(verdict, say, printed)
+    account = report.told_incident.account if report.told_incident else ()
+    yield from explanation_blocks(verdict, say, printed, account)
+    if rows := screen_rows(report, report.told_incident, verdict):
+        links = (f"- **{prose(Phrase.joined((row.time, row.role)), say)}:** {prose(row.text, say)}" for row in rows)
+        yield [*links, ""]
     for label, text in notable_recovery_rows(report.told_incident):
         yield [f"**{prose(label, say)}:** {prose(text, say)}", ""]
     if request := evidence.attachment_request(report):

@@ -44,6 +44,19 @@ class Verdict(NamedTuple):
     evidence: tuple[Evidence, ...] = ()
     is_healthy: bool = False  # a status output shows that all is well, and there is nothing to do
     reminder: Finding | None = None  # of a healthy cluster: what an administrator may want to end, such as a standby
+    fault: Finding | None = None  # how the incident began, if `finding` is about an obstacle or the aftermath
+
+    @property
+    def headline(self) -> str:
+        """The sentence on the fault.  Outputs for pagers lead with `sentence`, which is about what is wrong now."""
+        return self.fault.title if self.fault else self.sentence
+
+    @property
+    def sequel(self) -> str:
+        """The sentence as it stands below the headline of a `fault`."""
+        claim = self.finding.claim if self.finding else None
+        label = Phrase("Still in the way") if claim and claim.outages else Phrase("Then")
+        return Phrase("{label}: {text}", label=label, text=self.sentence)
 
 
 class StateLine(NamedTuple):

@@ -1,4 +1,4 @@
-"""What `show` prints by default: the state, the headline with its deciding line, the steps, and a few facts.
+"""What `show` prints by default: the state, the headline with its deciding line, the account, and the steps.
 
 Where that is too long, the least important parts are left to `--all`.  No sentence is cut.
 """
@@ -8,14 +8,16 @@ from typing import Literal, NamedTuple
 
 from ha_report.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
-from reports.content.excerpts import key_steps
-from reports.content.report_data import Report, StoryStep
+from reports.content.report_data import Report
 from reports.findings.evidence_parts import MOST_CLUES, with_clues
-from reports.findings.labelled_parts import parts_not_in_state_lines, row_title
+from reports.findings.labelled_parts import labelled_parts, parts_not_in_account, parts_not_in_state_lines, row_title
 from reports.findings.remedy_steps import RemedyStep, numbered_steps
-from reports.incident_list.entry_texts import notable_recovery_rows, recovery_rows
+from reports.incident_list.account_rows import MAX_LINKS, screen_rows
+from reports.incident_list.entry_texts import notable_recovery_rows
+from reports.summary.summary_data import Verdict
 from reports.summary.unread_files import unread_file_notes
 from reports.terminal.finding import (
+    fault_lines,
     file_and_line,
     headline_lines,
     labelled_lines,
@@ -23,18 +25,18 @@ from reports.terminal.finding import (
     plan_lines,
     quotation,
     state_lines,
-    story_lines,
 )
-from reports.terminal.incident_lines import other_incident_count_lines, other_incident_lines, recovery_lines
+from reports.terminal.incident_lines import account_lines, other_incident_count_lines, other_incident_lines
 from reports.terminal.style import Terminal
 
 MAX_LINES = 40
 MAX_LINES_IF_HEALTHY = 8
-MAX_FACTS = 5
 MAX_OTHER_FINDINGS = 3
 MAX_FURTHER_OUTAGES = 20
 MAX_NOTES = 3
 _CLUES_BEFORE_STEPS = 5  # that matter more than the later steps, while the cause is not known
+_MAIN_LINKS, _FEWEST_LINKS = 5, 2
+_CLUES_OF_FAULT = 2  # where another finding gets the steps
 _CITING_ASPECTS = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)  # their parts are printed with their places
 _ESSENTIAL_ASPECTS = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
 
@@ -44,7 +46,7 @@ class _Selection(NamedTuple):
 
     aspects: frozenset[Aspect]
     step_count: int
-    event_count: int
+    link_count: int = MAX_LINKS
     clue_count: int = MOST_CLUES
     incidents: Literal["titles", "downtimes", "count"] = "titles"  # how the other incidents are listed
 
@@ -60,7 +62,7 @@ def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> 
     plan = numbered_steps(finding, report.node_names) if finding else []
     if report.verdict.is_healthy:
         return _healthy_lines(report, len(plan), terminal)
-    unmentioned, printed = _unmentioned_story_steps(report), []
+    printed: list[str] = []
     others = {
         "titles": [*other_incident_lines(report, terminal), ""],
         "downtimes": [*other_incident_lines(report, terminal, has_titles=False), ""],
@@ -73,12 +75,11 @@ def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> 
         printed = [
             *state_lines(report, terminal),
             "",
-            *headline_lines(report.verdict, terminal),
+            *_headline_lines(report.verdict, terminal, selection),
             *_explanation_lines(report, terminal, selection),
-            *recovery_lines(_recovery_rows(report, selection), terminal),
+            *_account_lines(report, terminal, selection.link_count),
             *_other_finding_lines(report, terminal),
             *plan_lines(plan[: selection.step_count], terminal),
-            *_other_event_lines(unmentioned, selection.event_count, report, terminal),
             *others[selection.incidents],
             *_note_lines(report, terminal),
             *_footer(len(plan) - selection.step_count, terminal),
@@ -92,12 +93,12 @@ def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> 
 def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool, is_over: bool) -> Iterator[_Selection]:
     """Yield shorter and shorter selections.  Steps are dropped from the end, as each may rely on those before it."""
     aspects = frozenset(Aspect) - {Aspect.RULED_OUT}
-    for facts in range(MAX_FACTS, -1, -1):
-        yield _Selection(aspects, step_count=len(plan), event_count=facts)
+    yield _Selection(aspects, step_count=len(plan))
     remedy_count = sum(step.kind != "verify" for step in plan)
-    selection = _Selection(aspects, step_count=remedy_count, event_count=0)
+    selection = _Selection(aspects, step_count=remedy_count)
     yield selection
-    yield selection._replace(aspects=aspects - {Aspect.IMPACT})
+    selection = selection._replace(link_count=_MAIN_LINKS)
+    yield selection
     selection = selection._replace(aspects=aspects - {Aspect.IMPACT, Aspect.MEANING})
     yield selection
     yield selection._replace(incidents="downtimes")
@@ -111,6 +112,8 @@ def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool, is_over: bool)
     selection = selection._replace(clue_count=needed_clues, incidents="count")
     yield selection
     selection = selection._replace(aspects=_ESSENTIAL_ASPECTS)
+    if not is_over:  # the way out matters more than the way in
+        selection = selection._replace(link_count=_FEWEST_LINKS)
     first_command = next((step.number for step in plan[:remedy_count] if step.commands), min(remedy_count, 1))
     if is_over:  # what happened then matters more than any step
         first_command = 0
@@ -118,19 +121,25 @@ def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool, is_over: bool)
         yield selection._replace(step_count=count)
     for clues in reversed(range(needed_clues)):
         yield selection._replace(step_count=first_command, clue_count=clues)
+    for links in reversed(range(selection.link_count)):
+        yield selection._replace(step_count=first_command, clue_count=0, link_count=links)
 
 
-def _recovery_rows(report: Report, selection: _Selection) -> list[tuple[str, str]]:
-    """Return the rows on the recovery.  They make up for the finding's impact and meaning, if those are left out."""
-    entry, finding = report.told_incident, report.verdict.finding
-    if entry and entry.lasts and finding and finding.claim.topic is Topic.FAULT:
-        has_obstacle = any(part.aspect is Aspect.MEANING and part.proof for part in finding.parts)
-        if has_obstacle and Aspect.MEANING not in selection.aspects:
-            return recovery_rows(entry.course._replace(phases=()))
-    rows = notable_recovery_rows(entry)
-    if rows and entry and entry.response and Aspect.IMPACT not in selection.aspects:
-        rows.insert(0, (Phrase("The cluster"), entry.response))
-    return rows
+def _headline_lines(verdict: Verdict, terminal: Terminal, selection: _Selection) -> Iterator[str]:
+    """Yield the headline, and below it the finding that gets the steps, if that is another."""
+    if fault := verdict.fault:
+        groups = [group for group in labelled_parts(fault) if group.aspect in _ESSENTIAL_ASPECTS]
+        if selection.clue_count == 0:
+            groups = []
+        yield from fault_lines(fault, with_clues(groups, fault, min(selection.clue_count, _CLUES_OF_FAULT)), terminal)
+        verdict = verdict._replace(sentence=verdict.sequel)
+    yield from headline_lines(verdict, terminal)
+
+
+def _account_lines(report: Report, terminal: Terminal, link_count: int) -> Iterator[str]:
+    entry = report.told_incident
+    links = screen_rows(report, entry, report.verdict, link_count, has_fault=link_count > _MAIN_LINKS)
+    return account_lines(links, notable_recovery_rows(entry), terminal)
 
 
 def _healthy_lines(report: Report, optional_steps: int, terminal: Terminal) -> list[str]:
@@ -151,8 +160,8 @@ def _explanation_lines(report: Report, terminal: Terminal, selection: _Selection
     """Yield the chosen parts of the explanation, and the deciding line unless one of them cites it."""
     groups = [group for group in parts_not_in_state_lines(report.verdict, report) if group.aspect in selection.aspects]
     groups = with_clues(groups, report.verdict.finding, selection.clue_count)
-    recovery = " ".join(text for _, text in _recovery_rows(report, selection))
-    groups = [group for group in groups if group.aspect is not Aspect.CHANGED or group.text.rstrip(".") not in recovery]
+    if told := report.told_incident:
+        groups = parts_not_in_account(groups, told.account)
     title = report.verdict.sentence
     yield from labelled_lines(groups, terminal, "  ", title=title)
     proof = report.proof(report.verdict.evidence)
@@ -199,29 +208,6 @@ def _further_outage_findings(report: Report) -> list[Finding]:
             explained.update(finding.claim.outages)
             further_findings.append(finding)
     return further_findings[:MAX_FURTHER_OUTAGES]
-
-
-def _unmentioned_story_steps(report: Report) -> list[StoryStep]:
-    """Return the failures and recoveries since the leading finding that the screen does not mention yet."""
-    shown_facts = {fact for part in report.state_lines for fact in part.facts}
-    shown_facts.update(fact for other in _listed_findings(report) for fact in other.claim.facts)
-    if finding := report.verdict.finding:
-        shown_facts.update(finding.claim.facts, *(part.facts for part in finding.parts))
-    unmentioned = [step for step in report.story if step.severity != "notice" and shown_facts.isdisjoint(step.facts)]
-    if told := report.told_incident:
-        own_facts = set(told.facts)
-        unmentioned = [step for step in unmentioned if report.incident_count == 1 or own_facts.intersection(step.facts)]
-    if finding is None or finding.time is None:
-        return [step for step in unmentioned if step.severity == "error"]
-    return [step for step in unmentioned if step.time and step.time >= finding.time]
-
-
-def _other_event_lines(story: Sequence[StoryStep], most: int, report: Report, terminal: Terminal) -> Iterator[str]:
-    if not (story and most):
-        return
-    yield from terminal.heading(terminal.say("What else happened"))
-    for step in key_steps(story, most):
-        yield from story_lines(step, report, terminal)
 
 
 def _note_lines(report: Report, terminal: Terminal) -> Iterator[str]:

@@ -63,10 +63,22 @@ def headline_lines(headline: Verdict, terminal: Terminal) -> list[str]:
     return terminal.wrapped(title, style=headline.severity)
 
 
+def fault_lines(fault: Finding, groups: Sequence[LabelledParts], terminal: Terminal) -> Iterator[str]:
+    """Yield how an incident began, above the finding on what came of it.  The account has its impact."""
+    yield from terminal.wrapped(
+        f"{terminal.say.text(fault.title)} ({title_labels(fault, terminal)})", style=fault.severity
+    )
+    yield from labelled_lines(
+        [group for group in groups if group.aspect is not Aspect.IMPACT], terminal, "  ", title=fault.title
+    )
+
+
 def verdict_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield the headline, its explanation, what to do, and the proof."""
     say, headline = terminal.say, report.verdict
-    yield from terminal.wrapped(headline.sentence, style=headline.severity)
+    if headline.fault:
+        yield from fault_lines(headline.fault, with_clues(labelled_parts(headline.fault), headline.fault), terminal)
+    yield from terminal.wrapped(headline.sequel if headline.fault else headline.sentence, style=headline.severity)
     rule = say("rule {rule}", rule=headline.finding.rule) if headline.finding else ""
     yield from terminal.wrapped(", ".join(filter(None, [confidence_of(headline, terminal), rule])), style="soft")
     yield ""

@@ -8,10 +8,11 @@ from ha_report.translation import Phrase
 from reports.content.excerpts import shortened_story
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import MergedEvent, Report
+from reports.incident_list.account_rows import screen_rows
 from reports.incident_list.entry_texts import all_recovery_rows
 from reports.summary.summary_data import FailureGroup
 from reports.terminal.finding import explanation_lines, state_lines, story_lines, title_labels, verdict_lines
-from reports.terminal.incident_lines import other_incident_lines, recovery_lines
+from reports.terminal.incident_lines import account_lines, other_incident_lines
 from reports.terminal.style import WIDTH, Terminal, padded
 from reports.text.formatting import (
     clock_text,
@@ -52,7 +53,7 @@ def lines(
         *state_lines(report, terminal),
         "",
         *verdict_lines(report, terminal),
-        *recovery_lines(recovery_rows, terminal),
+        *account_lines(screen_rows(report, told, report.verdict), recovery_rows, terminal),
         *other_incident_lines(report, terminal),
         *timeline_section(report, terminal, encoding),
         *story_section(report, terminal),

@@ -1,20 +1,33 @@
-"""Renders the recovery from the incident that a report tells, and the other incidents, for a terminal."""
+"""Renders the account of the incident that a report tells, and the other incidents, for a terminal."""
 
 from collections.abc import Iterator, Sequence
 
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
+from ha_report.wording.times import for_how_long
 from reports.content.report_data import Report
-from reports.incident_list.entry_texts import for_length, services_text
-from reports.terminal.style import Terminal
+from reports.incident_list.account_rows import AccountRow
+from reports.incident_list.entry_texts import services_text
+from reports.terminal.style import Terminal, display_width, padded
 from reports.text.formatting import common_day
 
 
-def recovery_lines(rows: Sequence[tuple[str, str]], terminal: Terminal) -> Iterator[str]:
-    """Yield the labelled texts on a recovery below their heading."""
-    if rows:
-        yield from terminal.heading(terminal.say("Recovery"))
-    for label, text in rows:
+def account_lines(
+    links: Sequence[AccountRow], recovery: Sequence[tuple[str, str]], terminal: Terminal
+) -> Iterator[str]:
+    """Yield the links of an account in columns, and below them what took the time."""
+    if links or recovery:
+        yield from terminal.heading(terminal.say("Course of the incident"))
+    cells = [(terminal.say.text(link.time), terminal.say.text(link.role)) for link in links]
+    widths = [max(map(display_width, column)) for column in zip(*cells, strict=True)]
+    for link, row in zip(links, cells, strict=True):
+        start = "  " + "".join(padded(cell, width + 1) for cell, width in zip(row, widths, strict=True) if width)
+        if display_width(start) > terminal.width // 2:
+            yield from terminal.wrapped(Phrase.joined(link), "  ", "    ")
+        else:
+            first, *rest = terminal.wrapped(link.text, " " * display_width(start))
+            yield from (start + first.lstrip(), *rest)
+    for label, text in recovery:
         yield from terminal.wrapped(Phrase("{label}: {text}", label=label, text=text), "  ", "    ")
 
 
@@ -25,7 +38,7 @@ def other_incident_lines(report: Report, terminal: Terminal, *, has_titles: bool
     yield from terminal.heading(terminal.say("Other incidents (choose one with --incident N)"))
     for entry in report.other_incidents:
         words = [str(entry.number), entry.title]
-        if not has_titles and entry.downtimes and (length := for_length(entry.downtimes[0][1])):
+        if not has_titles and entry.downtimes and (length := for_how_long(entry.downtimes[0][1])):
             words[1] = Phrase("{what}, down {length}", what=services_text(entry), length=length)
         if time_us := entry.begin.time_us:
             words.insert(1, TimeWord(time_us, dated=common_day(report.window) is None, zone=report.zone))

@@ -3,12 +3,11 @@
 import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta
-from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.times import EPOCH
-from ha_report.translation import Phrase
+from ha_report.wording.phrases import duration_text
 from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.text.control_characters import one_line
 from reports.text.formatting import clock_text
@@ -355,30 +354,9 @@ def width_of(text: str) -> float:
     return 12 + CHARACTER_WIDTH * (len(text) + wide)
 
 
-def duration_text(begin: datetime, end: datetime) -> str:
-    """Return a duration: "0.08 s", "12 s", "3 min 5 s", "2 h 10 min"."""
-    seconds = (end - begin).total_seconds()
-    if seconds < 1:
-        return Phrase("{count} s", count=f"{seconds:.2f}")
-    if seconds < _MINUTE:
-        digits = 1 if seconds < 10 else 0  # noqa: PLR2004 -- fewer for longer times
-        return Phrase("{count} s", count=f"{seconds:.{digits}f}")
-    return _long_duration_text(round(seconds))
-
-
-@lru_cache(maxsize=1024)  # many bars have the same length
-def _long_duration_text(seconds: int) -> str:
-    minutes, rest = divmod(seconds, _MINUTE)
-    hours, minutes = divmod(minutes, 60)
-    days, hours = divmod(hours, 24)
-    parts = [
-        Phrase("{count} d", count=str(days)) if days else "",
-        Phrase("{count} h", count=str(hours)) if hours else "",
-        Phrase("{count} min", count=str(minutes)) if minutes else "",
-        Phrase("{count} s", count=str(rest)) if rest else "",
-    ]
-    first = next(number for number, part in enumerate(parts) if part)
-    return Phrase.joined(parts[first : first + 2])
+def bar_length_text(begin: datetime, end: datetime) -> str:
+    """Return the length of a bar."""
+    return duration_text((end - begin).total_seconds())
 
 
 def span_text(begin: datetime, end: datetime, day: date | None) -> str:

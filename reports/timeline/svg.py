@@ -27,7 +27,7 @@ from reports.timeline.layout import (
     Box,
     ShownMark,
     TimelineLayout,
-    duration_text,
+    bar_length_text,
     evidence_text,
     first_row,
     span_text,
@@ -132,7 +132,7 @@ class SvgWriter:
         layout, in_one_snapshot = self.layout, bar.begin == bar.end
         is_over = bar.end < layout.timeline.end
         text, letter = self._bar_labels(bar, state_macro)
-        length = text if bar.state == "down" and bar.facts else self.printed(duration_text(bar.begin, bar.end))
+        length = text if bar.state == "down" and bar.facts else self.printed(bar_length_text(bar.begin, bar.end))
         box, label = layout.box(bar, height), layout.bar_label(bar, text, letter, mark_extents)
         roomy = "roomy" if label.fits_phone else ""
         dc_class = "dc" if bar.is_dc else ""

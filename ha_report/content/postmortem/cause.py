@@ -1,19 +1,25 @@
-"""The postmortem's Cause section: the cause, its trigger and its evidence, only as surely as the files prove them."""
+"""The postmortem's Cause section: why the fault and each later trouble happened, only as surely as the files prove it."""
 
 from collections.abc import Iterator
 
-from ha_report.content.postmortem.blocks import paragraph
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.content.postmortem.blocks import bullets, paragraph
 from ha_report.content.postmortem.internal_details import without_source_location
-from ha_report.content.postmortem.observations import last_action_blocks, observation_blocks
 from ha_report.content.postmortem.scope import PostmortemScope
-from ha_report.content.summary.told_incident import cause_key, setback_finding
+from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
-from ha_report.results.finding import Aspect, Basis, Finding, Topic
+from ha_report.incidents.account.model import LinkRole
+from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.trouble_evidence import Clue
+from ha_report.times import microseconds
 from ha_report.translation import Phrase
+from ha_report.wording.times import time_formatter
 from reports.content.report_data import PostmortemBlock
 
 MAX_DETAILS = 4  # sentences
-MAX_OTHER_CAUSES = 2
+MAX_OTHER_CAUSES = 3
+_CLUES_OF_A_PART = 2
+_LONGEST_CLUE = 240  # characters; a longer one is left out, as masking would not recognise half a secret
 _UNKNOWN_CAUSE = Phrase("The records do not establish the cause.")
 
 
@@ -23,75 +29,62 @@ def has_cause(finding: Finding | None) -> bool:
 
 
 def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
-    """Yield the cause with its details, and related errors; if the cause is unknown, what is known instead."""
-    finding = scope.origin or scope.finding
-    if finding is None:
-        if scope.is_held_back:
-            yield from paragraph([Phrase("No server was allowed to run the service."), *scope.course.obstacles])
-        else:
-            yield from paragraph([_UNKNOWN_CAUSE])
-        return
-    if has_cause(finding):
-        yield from paragraph(_unexplained_loss(scope, finding))
-        yield from _known_cause_blocks(scope, finding)
+    """Yield the cause of the fault, then those of the obstacles and the aftermath."""
+    later = [
+        (link, finding)
+        for link, finding in scope.account.explained_links
+        if finding and link.role is not LinkRole.FAULT and link.kind is not FactKind.FENCING_NOTIFIED
+        if link.kind is None or has_cause(finding) or finding.basis is Basis.QUOTED
+    ]
+    if finding := scope.finding:
+        origin = finding if finding.claim.caused_by is None else scope.report.findings[finding.claim.caused_by]
+        yield from _fault_blocks(scope, origin)
+        later = [(link, other) for link, other in later if other is not origin]
+    elif scope.incident and not scope.incident.troubles and scope.course.obstacles:
+        yield from paragraph([Phrase("No server was allowed to run the service.")])
     else:
-        yield from _unknown_cause_blocks(scope, finding)
-    later = None
-    if scope.incident:
-        later = setback_finding(scope.incident, finding, scope.report.findings)
-    if later and later.basis is Basis.QUOTED:  # one that names a cause is among the others
-        yield from paragraph([Phrase("{label}: {text}", label=Phrase("Also found"), text=as_sentence(later.title))])
-        yield from last_action_blocks(scope, later)
-    for other in _other_causes(scope, finding)[:MAX_OTHER_CAUSES]:
-        label = Phrase("Also found") if other.confidence == "certain" else Phrase("Also likely")
-        yield from paragraph([Phrase("{label}: {text}", label=label, text=as_sentence(other.title))])
+        yield from paragraph([Phrase("The records do not establish how it began.") if later else _UNKNOWN_CAUSE])
+    for link, other in later[:MAX_OTHER_CAUSES]:
+        label = Phrase("What held the recovery up") if link.role is LinkRole.OBSTACLE else Phrase("Also found")
+        title, *caveat = _cause_sentences(other)
+        yield from paragraph([Phrase("{label}: {text}", label=label, text=title), *caveat, *_triggers(scope, other)])
+        if not has_cause(other):
+            yield from _clue_blocks(scope, other)
 
 
-def _unexplained_loss(scope: PostmortemScope, finding: Finding) -> Iterator[str]:
-    """Say so if the incident began with the loss of a node, and the cause only explains why no other took over."""
-    if not (scope.incident and scope.incident.troubles and finding.resource):
-        return
-    first = scope.incident.troubles[0]
-    if first.kind is not FactKind.ABSENT or not any(fact.follows == first.id for fact in scope.facts):
-        return
-    for other in filter(has_cause, scope.report.findings):
-        may_explain = other.severity == "error" and (other.resource is None or other.node == first.node)
-        if may_explain or first.id in other.claim.facts:
-            return
-    yield Phrase("The records do not establish why {node} was lost.", node=first.node)
-
-
-def _known_cause_blocks(scope: PostmortemScope, finding: Finding) -> Iterator[PostmortemBlock]:
-    details = _detail_sentences(scope, finding)
+def _fault_blocks(scope: PostmortemScope, finding: Finding) -> Iterator[PostmortemBlock]:
+    # Sentences without proof would fit any incident of the kind, and those that state facts are in the timeline.
+    proven = [part.sentence for part in _parts(finding, Aspect.CAUSE, Aspect.DIFFERS) if part.proof and not part.facts]
+    details = proven[:MAX_DETAILS] if has_cause(finding) else []
     if _is_bare_split(scope, finding) and not details:
-        yield from paragraph([as_sentence(finding.title), scope.parts(Aspect.CAUSE)[0].sentence])
+        yield from paragraph([as_sentence(finding.title), _parts(finding, Aspect.CAUSE)[0].sentence])
     else:
-        yield from paragraph(cause_statement(finding))
-    yield from paragraph(details)
+        yield from paragraph(_cause_sentences(finding))
+    yield from paragraph([*_triggers(scope, finding), *details])
     if not (finding.claim.faulty and details):
-        yield from _quotation_blocks(scope, finding.title)
-    if not ((finding.resource and finding.claim.faulty) or _trigger_sentences(scope)):
-        yield from observation_blocks(scope, finding)
+        yield from _quotation_blocks(finding)
+    if not (has_cause(finding) and (finding.claim.faulty or any(part.is_trigger for part in finding.parts))):
+        yield from _clue_blocks(scope, finding)
+
+
+def _cause_sentences(finding: Finding) -> list[str]:
+    """Return the title, and what is open about it."""
+    title = as_sentence(finding.title)
+    if finding.open_question:
+        return [title, Phrase("{label}: {text}", label=Phrase("Still open"), text=as_sentence(finding.open_question))]
+    if finding.basis is Basis.NONE:
+        return [title, _UNKNOWN_CAUSE]
+    if finding.basis is Basis.QUOTED or finding.confidence == "certain":
+        return [title]
+    if has_cause(finding):
+        return [title, Phrase("This is the most likely cause; the records do not prove it.")]
+    return [_UNKNOWN_CAUSE]
 
 
 def _is_bare_split(scope: PostmortemScope, finding: Finding) -> bool:
     """Say whether the title only tells that nodes lost contact, which is a fact; the likely cause follows it."""
-    is_split = any(fact.id in finding.claim.facts for fact in scope.of_kind(FactKind.SPLIT))
-    return is_split and finding.node is None and finding.confidence != "certain" and bool(scope.parts(Aspect.CAUSE))
-
-
-def _unknown_cause_blocks(scope: PostmortemScope, finding: Finding) -> Iterator[PostmortemBlock]:
-    """Yield how the trouble ended, what the program said, and what came before."""
-    quotation = _quotation_blocks(scope, "")
-    if finding.basis is Basis.QUOTED and finding.resource:
-        quotation = _quotation_blocks(scope, finding.title)
-        yield from paragraph([as_sentence(finding.title), *_trigger_sentences(scope)])
-    elif finding.basis is Basis.NONE:
-        yield from paragraph([as_sentence(finding.title), _UNKNOWN_CAUSE, *_trigger_sentences(scope)])
-    else:
-        yield from paragraph([_UNKNOWN_CAUSE, *_trigger_sentences(scope)])
-    yield from quotation
-    yield from observation_blocks(scope, finding)
+    is_split = any(fact_with_id(scope.data, fact_id).kind is FactKind.SPLIT for fact_id in finding.claim.facts)
+    return is_split and finding.node is None and finding.confidence == "likely" and bool(_parts(finding, Aspect.CAUSE))
 
 
 def as_sentence(title: str) -> str:
@@ -101,49 +94,67 @@ def as_sentence(title: str) -> str:
     return Phrase("{sentence}.", sentence=title)
 
 
-def cause_statement(finding: Finding) -> Iterator[str]:
-    """Yield the cause in one sentence, followed by a caveat unless it is certain."""
-    yield as_sentence(finding.title)
-    if finding.confidence != "certain":
-        yield Phrase("This is the most likely cause; the records do not prove it.")
+def _parts(finding: Finding, *aspects: Aspect) -> list[Part]:
+    return [part for part in finding.parts if part.aspect in aspects]
 
 
-def _detail_sentences(scope: PostmortemScope, finding: Finding) -> list[str]:
-    """Return the changes that led to the cause, then what the files show of it.
-
-    Sentences without proof would fit any incident of the kind, and those that state facts are in the timeline.
-    """
-    parts = [*scope.parts(Aspect.CAUSE), *scope.parts(Aspect.DIFFERS)]
-    details = [part.sentence for part in parts if part.proof and not part.facts]
-    changes = _trigger_sentences(scope) or _sentences_on_changes_to(scope, finding.claim.faulty)[-1:]
-    return [*changes, *details[:MAX_DETAILS]]
+def _triggers(scope: PostmortemScope, finding: Finding) -> list[str]:
+    """Return what set a trouble off, unless the timeline has it."""
+    return [part.sentence for part in finding.parts if part.is_trigger and not _is_in_timeline(scope, part)]
 
 
-def _trigger_sentences(scope: PostmortemScope) -> list[str]:
-    return [part.sentence for part in scope.parts(Aspect.CHANGED) if part.is_trigger]
+def _is_in_timeline(scope: PostmortemScope, told: Part | Clue) -> bool:
+    lines = {(line.file, line.line) for line in told.proof}
+    return any(not lines.isdisjoint(link.statement.sources) for link in scope.account.links)
 
 
-def _sentences_on_changes_to(scope: PostmortemScope, faulty: str | None) -> list[str]:
-    """Return the changes whose evidence names the faulty path or setting."""
-    changes = scope.parts(Aspect.CHANGED)
-    return [part.sentence for part in changes if faulty and any(faulty in line.text for line in part.proof)]
-
-
-def _quotation_blocks(scope: PostmortemScope, title: str) -> Iterator[PostmortemBlock]:
+def _quotation_blocks(finding: Finding) -> Iterator[PostmortemBlock]:
     """Yield the deciding message, unless the title has it."""
-    for part in scope.parts(Aspect.SAID)[:1]:
-        if part.words and part.words not in title:
+    for part in _parts(finding, Aspect.SAID)[:1]:
+        if part.words and part.words not in _cause_sentences(finding)[0]:
             yield from paragraph([Phrase("The error message was:")])
             yield PostmortemBlock("quotation", ((without_source_location(part.words),),))
 
 
-def _other_causes(scope: PostmortemScope, first: Finding) -> list[Finding]:
-    """Return the errors that explain other facts of the incident by another cause."""
-    unexplained = {fact.id for fact in scope.facts} - {*first.claim.facts}
-    by_cause = {cause_key(first): first}
-    for other in scope.report.findings:
-        is_specific = other.symptom or other.claim.faulty or other.claim.topic is not Topic.FAULT
-        belongs_to_incident = other is scope.finding or (is_specific and not unexplained.isdisjoint(other.claim.facts))
-        if belongs_to_incident and other.severity == "error" and has_cause(other):
-            by_cause.setdefault(cause_key(other), other)
-    return list(by_cause.values())[1:]
+def _clue_blocks(scope: PostmortemScope, finding: Finding) -> Iterator[PostmortemBlock]:
+    """Yield the best clues of the evidence that the postmortem does not have yet, in order of time."""
+    told = [
+        *_parts(finding, Aspect.SAID)[:1],
+        *_parts(finding, Aspect.CAUSE),
+        *(part for part in finding.parts if part.is_trigger),
+    ]
+    cited = {line for part in told for line in part.proof}
+    quoted = tuple(part.words for part in told if part.words)
+    new = (
+        clue for clue in _best_clues(scope, finding) if cited.isdisjoint(clue.proof) and not clue.text.endswith(quoted)
+    )
+    timed = sorted(
+        (microseconds(clue.time), _clue_text(clue)) for clue in new if clue.time and not _is_in_timeline(scope, clue)
+    )
+    if timed:
+        clock = time_formatter(scope.data)
+        yield from paragraph([Phrase("The records also show the following, which may be related:")])
+        yield from bullets(Phrase("{what} ({time}).", what=text, time=clock(time_us)) for time_us, text in timed)
+
+
+def _best_clues(scope: PostmortemScope, finding: Finding) -> Iterator[Clue]:
+    """Yield the first clues of each part, as the evidence ranks them.
+
+    They must be recent, except for a failed start: a running service does not notice what breaks its next one.
+    """
+    evidence = finding.observed
+    if evidence is None or scope.incident is None:
+        return
+    is_start = any(fact.detail == "start" and fact.id in finding.claim.facts for fact in scope.incident.troubles)
+    for clues in (evidence.done, evidence.unusual, evidence.waited):
+        may_be_old = is_start and clues is evidence.done and not has_cause(finding)
+        for clue in sorted(clues, key=lambda clue: clue.rank)[:_CLUES_OF_A_PART]:
+            is_recent = clue.time is not None and microseconds(clue.time) >= scope.incident.span[0] - SETTLED
+            if len(clue.text) <= _LONGEST_CLUE and (may_be_old or (is_recent and not clue.is_minor)):
+                yield clue
+
+
+def _clue_text(clue: Clue) -> str:
+    if clue.program is None:
+        return clue.text
+    return Phrase("{program} logged “{words}”", program=clue.program, words=clue.text)

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.content.postmortem.scope import PostmortemScope
@@ -18,8 +19,8 @@ from ha_report.vendors.enqueue_replicas import enqueue_replicas
 from ha_report.wording.resource_sentences import describe_total_downtime
 from ha_report.wording.slots import Slots
 from ha_report.wording.statements import Statement, describe_facts, statement_of
-from ha_report.wording.times import since_phrase, time_formatter, when_phrase
-from reports.incident_list.entry_texts import for_length, including_planned_stop
+from ha_report.wording.times import for_how_long, since_phrase, time_formatter, when_phrase
+from reports.incident_list.entry_texts import including_planned_stop
 
 _NOT_OVER = Phrase("The outage is not over")
 
@@ -37,7 +38,7 @@ def interruption_statement(scope: PostmortemScope) -> Statement | None:
     if scope.incident is None or main is None or main not in outages(scope):
         return None
     whole = [with_planned_stop(scope.data, each) for each in scope.incident.outages if each.service == main.service]
-    length = including_planned_stop(for_length(total_length(each.elapsed for each in whole)), whole)
+    length = including_planned_stop(for_how_long(total_length(each.elapsed for each in whole)), whole)
     if main.end is None:
         text = Phrase("The outage has lasted {length} and is not over", length=length) if length else _NOT_OVER
     elif length and _hit_only_replicas(scope):
@@ -60,7 +61,7 @@ def _hit_only_replicas(scope: PostmortemScope) -> bool:
 
 
 def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
-    """Yield how long each service was down, then what else affected one."""
+    """Yield how long each service was down, then which others may have been."""
     proven = outages(scope)
     for service_outages in grouped(proven, lambda outage: (outage.service, outage.end is None)).values():
         whole = [with_planned_stop(scope.data, outage) for outage in service_outages]
@@ -68,10 +69,14 @@ def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
         if whole[0].includes_planned_stop:
             yield _planned_stop_statement(scope, whole[0], service_outages[0])
     down = {fact.resource for outage in proven for fact in outage.facts}
-    possible_outages = {fact.resource: fact for fact in scope.of_kind(*OUTAGES) if fact.resource not in down}
+    facts = scope.incident.facts if scope.incident else ()
+    possible_outages = {
+        fact.resource: fact
+        for fact in facts
+        if fact.kind in OUTAGES and fact.resource not in down and is_user_service(scope.data, str(fact.resource))
+    }
     unintended = (fact for fact in possible_outages.values() if fact.how not in INTENDED_DOWNTIME)
-    others = [*scope.of_kind(FactKind.RAN_TWICE), *unintended]
-    yield from describe_facts(scope.data, others, time_formatter(scope.data))
+    yield from describe_facts(scope.data, unintended, time_formatter(scope.data))
 
 
 def _planned_stop_statement(scope: PostmortemScope, whole: ServiceOutage, unplanned: ServiceOutage) -> Statement:
@@ -92,7 +97,7 @@ def _downtime_statement(scope: PostmortemScope, service_outages: Sequence[Servic
         resources=last.service,
         number=1,
         nodes=(),
-        length=for_length(total_length(outage.length for outage in service_outages)),
+        length=for_how_long(total_length(outage.length for outage in service_outages)),
         since=since_phrase(last.begin, time_formatter(scope.data)),
     )
     is_dated = last.end or slots.length or slots.since
@@ -129,8 +134,8 @@ def is_uninterrupted(scope: PostmortemScope) -> bool:
     has_status_and_logs = (
         state.has_status and running_services(scope) and not state.resources_unknown and has_logs(data)
     )
-    kinds = (*OUTAGES, FactKind.FAILED, FactKind.SPLIT, FactKind.NO_QUORUM)
-    troubles = facts_during(data, (scope.onset_us or 0, scope.end_us), *kinds)
+    kinds = (*OUTAGES, FactKind.FAILED, FactKind.RAN_TWICE, FactKind.SPLIT, FactKind.NO_QUORUM)
+    troubles = facts_during(data, scope.incident.span if scope.incident else (0, END_OF_TIME), *kinds)
     has_service_trouble = any(
         (fact.resource is None or is_user_service(data, fact.resource)) and fact.how != "disabled" for fact in troubles
     )

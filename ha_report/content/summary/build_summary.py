@@ -9,11 +9,11 @@ from ha_report.content.summary.headline import verdict_of
 from ha_report.content.summary.healthy_headline import has_logs
 from ha_report.content.summary.remaining_risks import other_causes, remaining_risk_lines
 from ha_report.content.summary.state_lines import state_lines_of
-from ha_report.content.summary.told_incident import incident_verdict, told_incident
+from ha_report.content.summary.told_incident import incident_verdict, told_incident, with_fault
 from ha_report.history.last_state import is_down_now, resource_location
 from ha_report.history.service_state import FailingDaemon, ServiceState, down_resources
 from ha_report.incidents.model import Incident
-from ha_report.incidents.their_findings import findings_in
+from ha_report.incidents.their_findings import findings_by_number, findings_in
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.placement.intended_stops import present_state
 from ha_report.results.finding import Finding
@@ -62,6 +62,8 @@ def base_summary(
     else:
         verdict = verdict_of(data, findings, group_failures(data.failed_operations), state)
     told = chosen or told_incident(data, verdict)
+    if told and not chosen:
+        verdict = with_fault(verdict, told, findings_by_number(data, findings).get(told.number, ()))
     return Summary(
         version=version,
         zone=data.zone,

@@ -10,8 +10,8 @@ from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
 from ha_report.wording.resource_sentences import how_often
-from ha_report.wording.times import time_formatter
-from reports.incident_list.entry_texts import for_length, including_planned_stop
+from ha_report.wording.times import for_how_long, time_formatter
+from reports.incident_list.entry_texts import including_planned_stop
 from reports.summary.summary_data import StateLine
 from reports.text.formatting import list_text
 
@@ -45,7 +45,7 @@ def _text(data: ClusterData, outages: Sequence[ServiceOutage]) -> str:
     time = time_formatter(data)(longest.begin.latest_us or order_of(longest.facts[0]))  # it was surely down then
     words = {
         "names": list_text(names),
-        "length": including_planned_stop(for_length(longest.length), [longest]),
+        "length": including_planned_stop(for_how_long(longest.length), [longest]),
         "time": time,
     }
     if len(outages) == 1:

@@ -24,12 +24,8 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import Incident
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
-from ha_report.wording.times import (
-    common_since_phrase,
-    duration_text,
-    since_phrase,
-    time_formatter,
-)
+from ha_report.wording.phrases import duration_text
+from ha_report.wording.times import common_since_phrase, since_phrase, time_formatter
 from reports.summary.summary_data import CERTAIN_TROUBLES, StateLine, is_state_unknown
 from reports.text.formatting import list_text
 

@@ -5,14 +5,17 @@ from collections.abc import Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.content.summary.headline import finding_verdict
-from ha_report.facts.model import FactKind
+from ha_report.facts.effects import OUTAGES
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.fault import fault_finding, is_about_fault, telling_findings
+from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.course import course_of
+from ha_report.incidents.course import RecoveryCourse, course_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import incidents_about
-from ha_report.results.finding import Basis, Depth, Finding, Topic
+from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
-from ha_report.wording.statements import Statement, describe_start
+from ha_report.wording.statements import Statement
 from reports.summary.summary_data import Verdict
 
 
@@ -27,62 +30,32 @@ def told_incident(data: ClusterData, verdict: Verdict) -> Incident | None:
 
 def leading_finding(findings: Sequence[Finding]) -> Finding | None:
     """Return the first of an incident's findings that says what happened, if possible an error."""
-    telling = [
-        finding
-        for finding in findings
-        if finding.severity == "error" or finding.claim.depth < Depth.QUOTATION
-        if not finding.claim.is_about_future and finding.claim.topic is not Topic.MISSING_DATA
-    ]
-    return min(telling, key=lambda finding: finding.severity != "error", default=None)
+    return next(iter(telling_findings(findings)), None)
 
 
-def initial_finding(incident: Incident, leading: Finding, findings: Sequence[Finding]) -> Finding | None:
-    """Return the finding with the cause of an incident's first trouble, if `leading` only explains a later failure.
-
-    What is still wrong leads a report, but the list and the postmortem say why the incident began.
-    """
-    explained = [fact for fact in incident.troubles if fact.id in leading.claim.facts]
-    if not explained or explained[0].kind is not FactKind.FAILED or explained[0] is incident.troubles[0]:
-        return None
-    for finding in findings:
-        if incident.troubles[0].id in finding.claim.facts and finding.basis.names_cause:
-            return finding
-    return None
+def with_fault(verdict: Verdict, incident: Incident, findings: Sequence[Finding]) -> Verdict:
+    """Add the finding on how an incident began to a verdict that is about a later part of it."""
+    fault = fault_finding(incident, findings)
+    if fault is None or verdict.finding is None or is_about_fault(incident, verdict.finding):
+        return verdict
+    return verdict._replace(fault=fault)
 
 
-def setback_finding(incident: Incident, first: Finding, findings: Sequence[Finding]) -> Finding | None:
-    """Return the finding on a later start or promotion that failed for another reason, if only in the program's words."""
-    if not incident.troubles or incident.troubles[0].id not in first.claim.facts:
-        return None
-    attempts = {fact.id for fact in incident.troubles if fact.detail in ("start", "promote")} - {*first.claim.facts}
-    for later in findings:
-        has_reason = later.basis is Basis.QUOTED or (later.basis.names_cause and later.confidence != "possible")
-        if has_reason and not attempts.isdisjoint(later.claim.facts) and cause_key(later) != cause_key(first):
-            return later
-    return None
-
-
-def cause_key(finding: Finding) -> tuple[str | None, ...]:
-    """Return a key that is the same for findings with the same cause."""
-    return finding.resource, finding.claim.faulty or finding.symptom or finding.rule
-
-
-def opening_statement(data: ClusterData, incident: Incident) -> Statement:
-    """Return the first thing that went wrong; if nothing failed, the request that left a service with nowhere to run."""
-    if incident.troubles:
-        return describe_start(data, incident.troubles[:1], None)
-    if not incident.is_planned and (course := course_of(data, incident)).obstacles:
+def opening_statement(account: IncidentAccount, course: RecoveryCourse) -> Statement:
+    """Return the fault; if nothing failed, with what left the service with nowhere to run."""
+    fault = next(link for link in account.links if link.role is LinkRole.FAULT)
+    if fault.kind in OUTAGES and course.obstacles:
         last = course.obstacles[-1]
-        text = Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text)
-        return last._replace(text=text)
-    return describe_start(data, [incident.outages[0].facts[0]._replace(end=None)], None)
+        return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
+    return fault.statement
 
 
 def incident_verdict(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Verdict:
     """Return the headline of an incident, given its findings."""
     if finding := leading_finding(findings):
-        return finding_verdict(finding)
-    opening = opening_statement(data, incident)
+        return with_fault(finding_verdict(finding), incident, findings)
+    course = course_of(data, incident)
+    opening = opening_statement(account_of(data, incident, (), course), course)
     return Verdict(
         sentence=opening.text,
         severity="error",

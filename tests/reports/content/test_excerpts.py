@@ -1,7 +1,7 @@
 from datetime import timedelta
 
 from ha_report.content.event_importance import by_column, event_table
-from reports.content.excerpts import MAX_REPEATS, MAX_SHOWN, excerpt_of, key_steps, shortened_story
+from reports.content.excerpts import MAX_REPEATS, MAX_SHOWN, excerpt_of, important_step_indexes, shortened_story
 from reports.content.report_data import StoryStep
 from tests.reports.sample_data import BEGIN, FAILED_START, START, crowded, event, nic_none, repeating
 
@@ -100,4 +100,4 @@ def test_a_story_that_is_cut_keeps_the_latest_failure_its_fencing_and_the_last_s
         step(60 if number else 0, "error" if kind in grave else "notice", kind)._replace(kind=kind)
         for number, kind in enumerate(kinds)
     ]
-    assert [each.kind for each in key_steps(story, 3)] == ["lost", "fenced", "back"]
+    assert [story[index].kind for index in sorted(important_step_indexes(story, 3))] == ["lost", "fenced", "back"]

@@ -8,10 +8,10 @@ import pytest
 from ha_report import demo
 from ha_report.content.build_report import build_report
 from ha_report.content.postmortem.blocks import MAX_ITEMS, bullets
-from ha_report.content.postmortem.build_postmortem import MAX_LINES
 from ha_report.history.time_bounds import Bounds
 from ha_report.results.finding import Aspect, Basis, Claim, Part
 from ha_report.wording.times import for_how_long
+from reports.incident_list.account_rows import MAX_LINKS
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, report_of, result
 from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, quiet
@@ -124,8 +124,8 @@ def test_a_long_timeline_keeps_its_first_and_last_event_and_says_that_it_is_shor
         lines.append(result(f"{minute}:02", "start", there))
     timeline = sections(lines)["Timeline"]
     times = re.findall(r"\| (\d\S+) \|", timeline)
-    assert (len(times), times[0], times[-1]) == (MAX_LINES, "02:10:00", "02:39:02")
-    assert f"the main {MAX_LINES} of" in timeline
+    assert (len(times), times[0], times[-1]) == (MAX_LINKS, "02:10:00", "02:39:02")
+    assert f"the main {MAX_LINKS} of" in timeline
 
 
 def test_the_summary_has_the_error_from_which_the_headline_followed():

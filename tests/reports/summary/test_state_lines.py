@@ -12,7 +12,7 @@ from ha_report.content.build_report import build_report
 from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.history.final_status import Members, NodeOutage
 from ha_report.history.service_state import Outage, ServiceState
-from ha_report.wording.times import duration_text
+from ha_report.wording.phrases import duration_text
 from reports.html.page import render
 from reports.markdown import ticket
 from reports.terminal import full_view

@@ -7,7 +7,7 @@ from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from ha_report.content.build_report import build_report
 from reports.content.report_data import Bar, Lane, Mark
 from reports.html.page import render
-from reports.timeline.layout import MARK_PRIORITY, TimelineLayout, duration_text, ticks
+from reports.timeline.layout import MARK_PRIORITY, TimelineLayout, bar_length_text, ticks
 from tests.facts.fact_references import NO_FACTS
 from tests.reports.sample_data import (
     BEGIN,
@@ -96,7 +96,7 @@ def test_a_failure_tells_its_node_by_a_letter_unless_its_bar_does():
     [(0.084, "0.08 s"), (4.5, "4.5 s"), (12, "12 s"), (185, "3 min 5 s"), (7_800, "2 h 10 min"), (86_400, "1 d")],
 )
 def test_a_length_of_time_is_told_in_two_units_at_most(seconds, text):
-    assert duration_text(BEGIN, second(seconds)) == text
+    assert bar_length_text(BEGIN, second(seconds)) == text
 
 
 def test_words_from_logs_are_made_visible_in_the_timeline():

@@ -17,9 +17,8 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-from ha_report.wording.phrases import plural
+from ha_report.wording.phrases import duration_text, plural
 
-_MINUTE_S, _HOUR_S = 60, 3600
 _TWO_NODES = 2
 _MIN_SAMPLES = 2  # pairs of lines that must agree
 
@@ -52,7 +51,7 @@ def _clock_finding(data: ClusterData, node: CollectedNode, difference_s: float) 
         title=Phrase(
             "The clock on {node} is {duration} {direction} the clocks of the other nodes",
             node=node.name,
-            duration=_format_duration(abs(difference_s)),
+            duration=duration_text(abs(difference_s)),
             direction=Phrase("ahead of") if difference_s > 0 else Phrase("behind"),
         ),
         parts=(Part(Aspect.MEANING, impact),),
@@ -67,14 +66,6 @@ def _clock_finding(data: ClusterData, node: CollectedNode, difference_s: float) 
         ),
         verify=(Phrase("All nodes must show the same time:"), system.CLOCK),
     )
-
-
-def _format_duration(seconds: float) -> str:
-    if seconds >= _HOUR_S:
-        return Phrase("{count} h", count=f"{seconds / _HOUR_S:.3g}")
-    if seconds >= _MINUTE_S:
-        return Phrase("{count} min", count=f"{seconds / _MINUTE_S:.3g}")
-    return Phrase("{count} s", count=f"{seconds:.3g}")
 
 
 def _logged_skew_findings(data: ClusterData) -> Iterator[Finding]:

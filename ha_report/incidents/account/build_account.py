@@ -1,0 +1,105 @@
+"""Puts the links of an incident together, each once and in order."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.effects import OUTAGES
+from ha_report.facts.model import FactKind
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.interventions import repair_links, trigger_links
+from ha_report.incidents.account.lasting_links import lasting_links
+from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole, link_of
+from ha_report.incidents.account.responses import response_links
+from ha_report.incidents.account.trouble_links import stop_link, trouble_links
+from ha_report.incidents.course import RecoveryCourse
+from ha_report.incidents.model import Incident
+from ha_report.results.finding import Finding, Topic
+from ha_report.translation import Phrase
+
+_ROLES_AT_ONE_TIME = (LinkRole.TRIGGER, LinkRole.OBSTACLE, LinkRole.REPAIR, LinkRole.RESPONSE, LinkRole.AFTERMATH)
+
+
+def account_of(
+    data: ClusterData, incident: Incident, findings: Sequence[Finding], course: RecoveryCourse
+) -> IncidentAccount:
+    """Return the account of an incident, given its findings.  That of planned work has no fault."""
+    if incident.is_planned:
+        opening = list(trigger_links(data, incident, None)) or [stop_link(data, incident, LinkRole.RESPONSE)]
+        links = *opening, *consequences_of(data, incident)
+        return IncidentAccount(tuple(map(ExplainedLink, links)))
+    fault, *troubles = trouble_links(data, incident, findings)
+    triggers = sorted(_untold(trigger_links(data, incident, fault.finding), []), key=_position)
+    repairs = list(_untold(repair_links(data, incident, course), triggers))
+    consequences = [link for link in consequences_of(data, incident) if not _is_told(link, fault.link, repairs)]
+    obstacles = list(_obstacle_links(data, incident, course, [fault, *troubles]))
+    if obstacles and incident.lasts:  # these also say who put a node in standby
+        consequences = [
+            link for link in consequences if link.role is not LinkRole.OBSTACLE or link.kind is FactKind.BANNED
+        ]
+    lasting = [link for link in consequences if link.holds and link.kind not in OUTAGES]
+    others = [*_untold(obstacles, [*triggers, *lasting]), *repairs, *consequences]
+    later = sorted([*troubles, *map(ExplainedLink, others)], key=lambda each: _position(each.link))
+    return IncidentAccount((*map(ExplainedLink, triggers), fault, *later))
+
+
+def consequences_of(data: ClusterData, incident: Incident) -> list[AccountLink]:
+    """Return the part of an account that needs no finding: what the cluster did, and what holds at the end."""
+    if incident.number is None:
+        return _consequences(data, incident)
+    known, key = _known_consequences(data), incident.facts[0].id  # an incident is too large to be hashed
+    if key not in known:
+        known[key] = _consequences(data, incident)
+    return known[key]
+
+
+@per_cluster
+def _known_consequences(_data: ClusterData) -> dict[str, list[AccountLink]]:
+    return {}
+
+
+def _consequences(data: ClusterData, incident: Incident) -> list[AccountLink]:
+    return [*sorted(response_links(data, incident), key=_position), *lasting_links(data, incident)]
+
+
+def _position(link: AccountLink) -> tuple[int, int]:
+    return link.time.time_us or END_OF_TIME, _ROLES_AT_ONE_TIME.index(link.role)
+
+
+def _untold(links: Iterable[AccountLink], told: Iterable[AccountLink]) -> Iterator[AccountLink]:
+    """Yield the links that have a new fact.  The scheduler's reasons have none of their own, and always count."""
+    facts = {fact for link in told for fact in link.statement.facts}
+    for link in links:
+        if link.kind in OUTAGES or not facts.issuperset(link.statement.facts):
+            facts.update(link.statement.facts)
+            yield link
+
+
+def _is_told(consequence: AccountLink, fault: AccountLink, repairs: Sequence[AccountLink]) -> bool:
+    """Say whether a consequence is the fault itself, as an unexplained fencing is, or is what ended the outage."""
+    first = consequence.statement.facts[0]
+    if consequence.kind in (FactKind.FENCED, FactKind.FENCING_REQUESTED):
+        return first in fault.statement.facts
+    return any(first in link.statement.facts for link in repairs)
+
+
+def _obstacle_links(
+    data: ClusterData, incident: Incident, course: RecoveryCourse, troubles: Sequence[ExplainedLink]
+) -> Iterator[AccountLink]:
+    """Yield why the service had nowhere to run, unless a finding says so, or it is the very loss of its node."""
+    if any(finding and finding.claim.topic is Topic.HELD_BACK and finding.claim.outages for _, finding in troubles):
+        return
+    main = incident.main_outage
+    holds = main is not None and main.end is None
+    lost = {fact.id for fact in incident.troubles}
+    for statement in course.obstacles:
+        if lost.issuperset(statement.facts):
+            continue
+        fact = fact_with_id(data, statement.facts[0])
+        link = link_of(LinkRole.OBSTACLE, Bounds() if holds else course.stranded, statement, [fact])
+        if fact.kind in OUTAGES:
+            link = link._replace(label=Phrase("Nowhere to run"), node=None)
+        elif fact.kind is FactKind.CHANGED:
+            link = link._replace(label=Phrase("Blocked by an earlier change"), node=None)
+        yield link._replace(holds=holds, states_time=True)

@@ -1,0 +1,92 @@
+"""Finds the troubles with which an incident began, and the finding that explains them."""
+
+from collections.abc import Sequence
+from itertools import takewhile
+
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, SETTLED
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.absences import Onset
+from ha_report.incidents.model import Incident
+from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.times import microseconds
+
+_LOSSES_OF_CONTACT = (
+    FactKind.LINK_DOWN, FactKind.PING_LOST, FactKind.HUNG, FactKind.DAEMON_DIED, FactKind.SPLIT, FactKind.ABSENT,
+)  # fmt: skip
+_FENCINGS = (FactKind.FENCING_REQUESTED, FactKind.FENCED, FactKind.FENCING_CONFIRMED)
+
+
+def is_fencing(fact: Fact) -> bool:
+    """Say whether a trouble is a step of a fencing that did not fail."""
+    return fact.kind in _FENCINGS or (fact.kind is FactKind.ABSENT and fact.how == Onset.FENCED.value)
+
+
+def onset_of(incident: Incident) -> list[Fact]:
+    """Return the first trouble, and those that are other signs of it, as a split is of a broken link."""
+    if not incident.troubles:
+        return []
+    first, *later = incident.troubles
+    if is_fencing(first):  # its reason is in no file, so the fencing is the fault, whatever its result
+        return [first, *takewhile(lambda fact: _continues_fencing(first, fact), later)]
+    soon = takewhile(lambda fact: order_of(fact) <= order_of(first) + SETTLED, later)
+    return [first, *(fact for fact in soon if _is_sign_of(first, fact))]
+
+
+def _continues_fencing(first: Fact, fact: Fact) -> bool:
+    return fact.node == first.node and (is_fencing(fact) or fact.kind in (FactKind.FENCING_FAILED, FactKind.ABSENT))
+
+
+def _is_sign_of(first: Fact, fact: Fact) -> bool:
+    if first.kind is not FactKind.FAILED:
+        return fact.kind in _LOSSES_OF_CONTACT and not is_fencing(fact)
+    if fact.node != first.node:
+        return False
+    is_simultaneous = first.time_us is not None and order_of(fact) - order_of(first) <= APPROXIMATE_TIME
+    return fact.kind is FactKind.HUNG or (
+        is_simultaneous and fact.detail == first.detail and fact.resource != first.resource
+    )
+
+
+def telling_findings(findings: Sequence[Finding]) -> list[Finding]:
+    """Return those of an incident's findings that say what happened, the errors first."""
+    telling = [
+        finding
+        for finding in findings
+        if finding.severity == "error" or finding.claim.depth < Depth.QUOTATION
+        if not finding.claim.is_about_future and finding.claim.topic is not Topic.MISSING_DATA
+    ]
+    return sorted(telling, key=lambda finding: finding.severity != "error")
+
+
+def fault_finding(incident: Incident, findings: Sequence[Finding]) -> Finding | None:
+    """Return the best of an incident's findings that explains how it began."""
+    return next((each for each in telling_findings(findings) if is_about_fault(incident, each)), None)
+
+
+def is_about_fault(incident: Incident, finding: Finding) -> bool:
+    """Say whether a finding of an incident is about its beginning, and not about what came of that."""
+    onset = onset_of(incident)
+    if not onset or onset[0].time_us is None:  # nothing shows what came first
+        return True
+    if not any(can_explain(finding, fact) for fact in onset):
+        return False
+    if any(fact.id in finding.claim.facts for fact in onset):
+        return True
+    explained = [fact for fact in incident.troubles if fact.id in finding.claim.facts]
+    if explained:
+        return onset[0].kind is not FactKind.FAILED and all(map(is_fencing, explained))
+    return finding.time is None or microseconds(finding.time) <= order_of(onset[-1]) + SETTLED
+
+
+def can_explain(finding: Finding, trouble: Fact) -> bool:
+    """Say whether a finding can give a trouble's cause.  One on a refused start or a fencing may only mention it."""
+    if finding.claim.topic is Topic.HELD_BACK:
+        return trouble.kind is FactKind.PING_LOST or trouble.how == Onset.UNKNOWN.value
+    if finding.claim.topic is Topic.FENCING:
+        return trouble.kind not in _LOSSES_OF_CONTACT or trouble.how == Onset.UNKNOWN.value
+    return True
+
+
+def cause_key(finding: Finding) -> tuple[str | None, ...]:
+    """Return a key that is the same for findings with the same cause."""
+    return finding.resource, finding.claim.faulty or finding.symptom or finding.rule

@@ -1,0 +1,138 @@
+"""The links for what people did: the trigger before the fault, and the repairs after it."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, NODE_KINDS, TICKET
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
+from ha_report.incidents.client_services import family_of
+from ha_report.incidents.course import RecoveryCourse
+from ha_report.incidents.model import Incident
+from ha_report.incidents.nowhere_to_run import change_at
+from ha_report.results.finding import Aspect, Finding
+from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import describe_end, describe_start, group_similar
+
+_MAX_TRIGGERS, _MAX_CHANGES, _MAX_CLEAN_UPS = 2, 3, 2  # the latest of each
+_CLUSTER_TOOL = lazy_compile(r" sudo (?:crm|pcs|cibadmin|stonith_admin)")  # these show in their effects
+
+
+def trigger_links(data: ClusterData, incident: Incident, fault: Finding | None) -> Iterator[AccountLink]:
+    """Yield the changes that the fault's finding connects with it, and the request that the cluster was carrying out."""
+    if fault:
+        begin_us = order_of(incident.troubles[0] if incident.troubles else incident.outages[0].facts[0])
+        earlier = [fact for fact in _causing_changes(data, fault) if fact.span[0] <= begin_us + ROUNDING]
+        for fact in earlier[-_MAX_TRIGGERS:]:
+            yield _action_link(data, LinkRole.TRIGGER, [fact])
+    if incident.request:
+        yield _request_link(data, incident, incident.request)
+
+
+def _causing_changes(data: ClusterData, finding: Finding) -> list[Fact]:
+    """Return the changes that are part of the proof, or that name the faulty thing.  Mere closeness in time is not enough."""
+    faulty, changes = finding.claim.faulty, _changes_by_source(data)
+    if not changes:
+        return []
+    lines = [line for part in finding.parts if part.is_trigger or part.aspect is Aspect.CAUSE for line in part.proof]
+    changed = [line for part in finding.parts if part.aspect is Aspect.CHANGED for line in part.proof]
+    lines += [line for line in changed if faulty and faulty in line.text]
+    if not changed:
+        lines += finding.evidence
+    sources = (Source(line.file, line.line) for line in lines)
+    return sorted(dict.fromkeys(changes[source] for source in sources if source in changes), key=order_of)
+
+
+@per_cluster
+def _changes_by_source(data: ClusterData) -> dict[Source, Fact]:
+    return {source: fact for fact in facts_of(data, FactKind.CHANGED) for source in fact.sources[:1]}
+
+
+def _request_link(data: ClusterData, incident: Incident, request: Fact) -> AccountLink:
+    """Tell a request.  The end of a standby, ban or absence is one, too: it lets a service move back."""
+    has_ended = request.end != request.begin and request not in incident.facts
+    is_return = has_ended and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
+    if is_return and (link := _end_link(LinkRole.TRIGGER, request)):
+        return link
+    change = change_at(data, request.time_us) or request
+    return link_of(LinkRole.TRIGGER, request.begin, describe_start(data, [change], None), [request])
+
+
+def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) -> Iterator[AccountLink]:
+    """Yield what ended the outage, the changes that prepared it, and the clean-ups."""
+    ending = fact_with_id(data, course.ended_by.facts[0]) if course.ended_by else None
+    if ending:
+        yield from _ending_links(data, ending)
+        for fact in _changes_before(data, incident, ending)[-_MAX_CHANGES:]:
+            yield _action_link(data, LinkRole.REPAIR, [fact])
+    for fact in incident.troubles:
+        if fact.kind is FactKind.FENCING_CONFIRMED:
+            yield _action_link(data, LinkRole.REPAIR, [fact])
+    yield from _clean_up_links(data, incident, ending)
+
+
+def _ending_links(data: ClusterData, ending: Fact) -> Iterator[AccountLink]:
+    is_action = ending.end == ending.begin
+    role = (
+        LinkRole.REPAIR if is_action or ending.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) else LinkRole.RESPONSE
+    )
+    if link := _action_link(data, role, [ending]) if is_action else _end_link(role, ending):
+        text = Phrase("{what}, which let the service start again", what=link.statement.text)
+        yield link._replace(statement=link.statement._replace(text=text))
+
+
+def _changes_before(data: ClusterData, incident: Incident, ending: Fact) -> list[Fact]:
+    """Return what was changed in the troubled resources or on their nodes, from the last trouble to the recovery."""
+    troubles = [fact for fact in incident.troubles if order_of(fact) < ending.span[1]]
+    if not troubles:
+        return []
+    nodes = {fact.node for fact in troubles}
+    families = {family_of(data, fact.resource) for fact in troubles if fact.resource}
+    changes = facts_during(data, (order_of(troubles[-1]), ending.span[1]), FactKind.CHANGED)
+    edits = {source for fact in changes if fact.how == FILE for source in fact.sources}
+
+    def is_repair(change: Fact) -> bool:
+        if change.how == COMMAND and (_CLUSTER_TOOL.search(str(change.detail)) or edits.intersection(change.sources)):
+            return False
+        if change.how in NODE_KINDS:
+            return change.node in nodes
+        is_to_service = change.resource is not None and family_of(data, change.resource) in families
+        return change.how in (*CONFIGURATION_KINDS, TICKET) and is_to_service
+
+    return list(filter(is_repair, changes))
+
+
+def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) -> Iterator[AccountLink]:
+    """Yield the clean-ups of the incident's failures.  One that another failure followed is told as a failed retry."""
+    failures = [fact for fact in incident.troubles if fact.kind is FactKind.FAILED]
+    clean_ups = [fact for failure in failures for fact in facts_following(data, failure, FactKind.CLEANED_UP)[:1]]
+    last_failed_us = {(fact.resource, fact.node): fact.span[1] for fact in failures if fact.time_us}
+    for facts in group_similar(sorted(clean_ups, key=order_of))[-_MAX_CLEAN_UPS:]:
+        time_us = order_of(facts[0])
+        is_ending = ending is not None and (ending.how == COMMAND or ending.kind is FactKind.CLEANED_UP)
+        if ending and is_ending and abs(time_us - order_of(ending)) <= NAMED_COMMAND_CHANGES_CIB:
+            continue
+        link = _action_link(data, LinkRole.REPAIR, facts)
+        retried = {str(fact.resource) for fact in facts if last_failed_us.get((fact.resource, fact.node), 0) > time_us}
+        if retried:
+            text = Phrase(
+                "The cluster was allowed to retry {resources}, which failed again", resources=listed(sorted(retried))
+            )
+            link = link._replace(role=LinkRole.RESPONSE, statement=link.statement._replace(text=text))
+        yield link
+
+
+def _action_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
+    return link_of(role, facts[0].begin, describe_start(data, facts, None), facts)
+
+
+def _end_link(role: LinkRole, fact: Fact) -> AccountLink | None:
+    statement = describe_end([fact], None)
+    if statement is None or fact.end is None:
+        return None
+    return link_of(role, fact.end, statement, [fact])._replace(label=statement.text)

@@ -1,0 +1,105 @@
+"""The links for what still holds when the files end: outages, bans, absent nodes, and where a failed resource runs."""
+
+from collections.abc import Collection, Iterator
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import is_user_service, states_of
+from ha_report.cluster.model.core import UNPROMOTED
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of_resource
+from ha_report.facts.effects import OUTAGES
+from ha_report.facts.lasting_facts import facts_at_end
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.last_state import resource_location
+from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
+from ha_report.incidents.model import Incident
+from ha_report.wording.resource_sentences import UNPROMOTED_RUN
+from ha_report.wording.statements import describe_facts
+from ha_report.wording.times import time_formatter
+
+_RUNS = (FactKind.RAN, FactKind.PROMOTED)
+_HOLDS = (FactKind.BANNED, FactKind.HELD, FactKind.STANDBY)
+_OBSTACLES = (*_HOLDS, FactKind.MAINTENANCE, FactKind.NO_QUORUM, FactKind.FENCING_FAILED)
+
+
+def lasting_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+    """Yield what holds at the end, outages first.  A ban is an obstacle while a service is down, and else aftermath."""
+    present = _present_facts(data, incident)
+    is_down = any(fact.kind in OUTAGES for fact in present)
+    for statement in describe_facts(data, present, time_formatter(data)):
+        facts = [fact_with_id(data, fact_id) for fact_id in statement.facts]
+        first = facts[0]
+        if first.kind in _RUNS and not is_down:
+            role = LinkRole.RESPONSE
+        elif is_down and (first.kind in _OBSTACLES or (first.kind is FactKind.ABSENT and first not in incident.facts)):
+            role = LinkRole.OBSTACLE
+        else:
+            role = LinkRole.AFTERMATH
+        yield link_of(role, Bounds(), statement, facts)._replace(holds=role is not LinkRole.RESPONSE, states_time=True)
+
+
+def _present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
+    failed = dict.fromkeys(fact.resource for fact in incident.troubles if fact.resource)
+    holds = (hold for fact in incident.facts for hold in facts_following(data, fact, *_HOLDS))
+    present = [
+        _with_possible_nodes(data, fact)
+        for fact in (*incident.facts, *holds)
+        if fact.lasts and (fact.resource is None or fact.resource in failed or is_user_service(data, fact.resource))
+    ]
+    recovered = {fact.resource for outage in incident.outages if outage.end for fact in outage.facts}
+    for name in failed:
+        present += _final_state(data, incident, name, recovered)
+    if any(fact.kind is FactKind.DOWN for fact in present):
+        failed_on = {fact.node for fact in incident.troubles if fact.detail == "start"}
+        present += [fact for fact in _unavailable_nodes(data) if fact.node not in failed_on]
+    return sorted(_without_implied(present), key=lambda fact: fact.kind not in OUTAGES)
+
+
+def _without_implied(facts: Collection[Fact]) -> Iterator[Fact]:
+    """Leave out the ban of what is blocked anyway, and the links to nodes that are gone."""
+    held = {(fact.resource, fact.node) for fact in facts if fact.kind is FactKind.HELD}
+    is_apart = any(fact.kind in (FactKind.ABSENT, FactKind.SPLIT) for fact in facts)
+    for fact in dict.fromkeys(facts):
+        is_blocked = fact.kind is FactKind.BANNED and (fact.resource, fact.node) in held
+        if not (is_blocked or (fact.kind is FactKind.LINK_DOWN and is_apart)):
+            yield fact
+
+
+def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
+    """Add to an UNSEEN fact the nodes on which the resource may still be running."""
+    if fact.kind is not FactKind.UNSEEN or fact.resource is None:
+        return fact
+    last = history_of(data).last(fact.resource)
+    nodes = (
+        node for node in resource_location(data, fact.resource).possibly if node and last[node].operation != "start"
+    )
+    return fact._replace(others=tuple(nodes))
+
+
+def _final_state(
+    data: ClusterData, incident: Incident, resource: str, recovered: Collection[str | None]
+) -> Iterator[Fact]:
+    """Yield what keeps the cluster from acting on a resource, and where it runs unless a response says so."""
+    lasting = [fact for fact in _ongoing_facts(data, resource) if fact.span[0] <= incident.span[1] + SETTLED]
+    yield from (fact for fact in lasting if fact.kind is FactKind.HELD)
+    if resource in recovered and not incident.lasts:
+        return
+    runs = [fact for fact in lasting if fact.kind is FactKind.RAN]
+    if promoted := [fact for fact in lasting if fact.kind is FactKind.PROMOTED]:
+        yield from promoted
+    elif replicas := {row.node for row in states_of(data, resource) if row.role in UNPROMOTED}:
+        yield from (run._replace(detail=UNPROMOTED_RUN) for run in runs if run.node in replicas and incident.lasts)
+    else:
+        yield from runs
+
+
+@per_cluster
+def _ongoing_facts(data: ClusterData, resource: str) -> list[Fact]:
+    return [fact for fact in facts_of_resource(data, resource, *_RUNS, FactKind.HELD) if fact.lasts]
+
+
+@per_cluster
+def _unavailable_nodes(data: ClusterData) -> list[Fact]:
+    return facts_at_end(data, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)

@@ -1,0 +1,76 @@
+"""An account, and its links."""
+
+from collections.abc import Sequence
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Evidence
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.time_bounds import Bounds
+from ha_report.results.finding import Finding
+from ha_report.wording.labels import label_of
+from ha_report.wording.statements import Statement
+
+
+class LinkRole(Enum):
+    """The part that something played in an incident."""
+
+    TRIGGER = "trigger"  # the request or change that set it off
+    FAULT = "fault"  # the first trouble
+    RESPONSE = "response"  # what the cluster did
+    OBSTACLE = "obstacle"  # what held the recovery up
+    REPAIR = "repair"  # what people did about the fault or an obstacle
+    AFTERMATH = "aftermath"  # what it left wrong
+
+
+class AccountLink(NamedTuple):
+    """One step of an account."""
+
+    role: LinkRole
+    time: Bounds  # when it played its role; unknown for a state at the end of the files
+    statement: Statement
+    label: str  # the same in a few words, for a picture
+    kind: FactKind | None = None  # of its first fact
+    node: str | None = None
+    holds: bool = False  # it is still wrong when the files end
+    states_time: bool = False  # the statement has its own times
+    brief: str | None = None  # its words in a row of `list`
+    downtime: Bounds = Bounds()  # of the outage that it ended
+    title: str | None = None  # of the finding that explains it
+    proof: tuple[Evidence, ...] = ()  # of the title; masking needs the lines that it quotes
+
+
+class ExplainedLink(NamedTuple):
+    """A link with the finding that explains it, if there is one."""
+
+    link: AccountLink
+    finding: Finding | None = None
+
+
+class IncidentAccount(NamedTuple):
+    """The links of an incident, from its trigger to what it left behind."""
+
+    explained_links: tuple[ExplainedLink, ...] = ()
+
+    @property
+    def links(self) -> tuple[AccountLink, ...]:
+        """The links alone."""
+        return tuple(link for link, _ in self.explained_links)
+
+    def findings(self, *roles: LinkRole) -> list[Finding]:
+        """Return the findings on the links that have one of the roles."""
+        return [finding for link, finding in self.explained_links if finding and link.role in roles]
+
+
+def link_of(role: LinkRole, time: Bounds, statement: Statement, facts: Sequence[Fact]) -> AccountLink:
+    """Return the link that tells similar facts."""
+    nodes = {fact.node for fact in facts}
+    node = nodes.pop() if len(nodes) == 1 else None
+    return AccountLink(role, time, statement, label=label_of(facts), kind=facts[0].kind, node=node)
+
+
+def explained_by(link: AccountLink, finding: Finding | None) -> ExplainedLink:
+    """Return a link with the title of its finding."""
+    if finding is None:
+        return ExplainedLink(link)
+    return ExplainedLink(link._replace(title=finding.title, proof=finding.evidence), finding)

@@ -1,0 +1,124 @@
+"""The links for what the cluster did: fencing, giving up quorum, bringing services back, and taking nodes in again."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.grouping import grouped
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
+from ha_report.facts.lasting_facts import ids_of
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.service_downtime import with_planned_stop
+from ha_report.translation import Phrase
+from ha_report.wording.statements import (
+    describe_end,
+    describe_recurrence,
+    describe_start,
+    displayed_time,
+    group_similar,
+)
+from ha_report.wording.times import time_formatter
+
+_SEPARATIONS = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.PING_LOST)
+
+
+def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+    """Yield the responses, in no particular order."""
+    yield from _fencing_links(data, incident)
+    yield from _quorum_links(data, incident)
+    main = incident.main_outage
+    transfers = {fact.follows: fact for fact in incident.facts if fact.kind in TRANSFERS}
+    for service, outages in grouped(incident.outages, lambda outage: outage.service).items():
+        ended = [outage for outage in outages if outage.end]
+        for outage in ended[:1] + ended[1:][-1:]:  # the failures in between are counted in their own link
+            if link := _arrival_link(data, outage, transfers):
+                is_outcome = main is not None and service == main.service and outage is outages[-1]
+                yield link if is_outcome else link._replace(brief=None)
+    yield from _return_links(data, incident)
+
+
+def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+    """Yield the fencings of each node, or the request if no file has its result."""
+    answered = {fact.node for fact in incident.troubles if fact.kind in FENCING_RESULTS}
+    answered.update(node for fact in incident.troubles if fact.kind is FactKind.FENCED for node in fact.others)
+    fencings = (
+        fact
+        for fact in incident.troubles
+        if fact.kind is FactKind.FENCED or (fact.kind is FactKind.FENCING_REQUESTED and fact.node not in answered)
+    )
+    for facts in grouped(fencings, lambda fact: fact.node).values():
+        if len(facts) == 1:
+            yield link_of(LinkRole.RESPONSE, facts[0].begin, describe_start(data, facts, None), facts)
+        else:
+            statement = describe_recurrence(facts, time_formatter(data))
+            yield link_of(LinkRole.RESPONSE, facts[0].begin, statement, facts)._replace(states_time=True)
+
+
+def _quorum_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+    """Yield a past loss of quorum, if it made nodes stop their services."""
+    causes = {fact.follows for outage in incident.outages for fact in outage.facts}
+    for fact in incident.facts:
+        if fact.kind is FactKind.NO_QUORUM and not fact.lasts and fact.id in causes:
+            yield link_of(LinkRole.RESPONSE, fact.begin, describe_start(data, [fact], None), [fact])
+
+
+def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str | None, Fact]) -> AccountLink | None:
+    """Tell how an outage ended, by the promotion or by the part that came up last."""
+    last = max(outage.facts, key=lambda fact: (fact.kind is FactKind.NOT_PROMOTED, fact.span[1]))
+    kind = FactKind.PROMOTED if last.kind is FactKind.NOT_PROMOTED else FactKind.RAN
+    arrival = transfers.get(last.id) or _runs_by_begin(data, kind).get((last.resource, last.end))
+    if arrival is None:
+        return None
+    moves = [transfers[fact.id] for fact in outage.facts if fact.id in transfers]
+    told = [arrival] if kind is FactKind.PROMOTED else _arrived_together(data, outage, arrival, moves)
+    statement = describe_start(data, told, None)._replace(facts=ids_of([arrival, *moves, *outage.facts]))
+    link = link_of(LinkRole.RESPONSE, displayed_time(arrival), statement, told)
+    if any(fact.kind is not FactKind.UNSEEN for fact in outage.facts):
+        link = link._replace(downtime=with_planned_stop(data, outage).length)
+    return link._replace(brief=_brief(arrival, last.node)) if arrival.node else link
+
+
+def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, moves: Sequence[Fact]) -> list[Fact]:
+    """Return the parts that went the same way; if all did, the service stands for them."""
+    way = arrival.kind, arrival.node, arrival.others
+    parts = [move for move in moves if (move.kind, move.node, move.others) == way] or [arrival]
+    service = service_of(data, str(arrival.resource))
+    if service and {part.resource for part in parts}.issuperset(service.resources):
+        return [arrival._replace(resource=outage.service)]
+    return parts
+
+
+def _brief(arrival: Fact, former_node: str | None) -> str:
+    if arrival.kind is FactKind.PROMOTED:
+        return Phrase("promoted it on {node}", node=arrival.node)
+    if former_node is None:
+        return Phrase("started it on {node}", node=arrival.node)
+    if former_node == arrival.node:
+        return Phrase("restarted it on {node}", node=arrival.node)
+    return Phrase("moved it to {node}", node=arrival.node)
+
+
+@per_cluster
+def _runs_by_begin(data: ClusterData, kind: FactKind) -> dict[tuple[str | None, Bounds | None], Fact]:
+    return {(run.resource, run.begin): run for run in facts_of(data, kind)}
+
+
+def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+    """Yield the last return of each node; if none was away, the end of the split, or else that of the broken links."""
+    left_again = {fact.node: fact.span[0] for fact in incident.troubles if fact.kind is FactKind.FENCING_NOTIFIED}
+    for kind in _SEPARATIONS:
+        latest = {fact.node: fact for fact in incident.facts if fact.kind is kind}.values()
+        ended = [fact for fact in latest if is_recovery(data, fact) and fact.span[1] > left_again.get(fact.node, 0)]
+        for facts in group_similar(ended, by_end=True)[: None if kind is FactKind.ABSENT else 1]:
+            if facts[0].end and (statement := describe_end(facts, None)):
+                link = link_of(LinkRole.RESPONSE, facts[0].end, statement, facts)
+                is_node = kind is FactKind.ABSENT and link.node
+                yield link._replace(
+                    label=Phrase("{node} rejoined", node=link.node) if is_node else Phrase("Contact restored")
+                )
+        if ended:
+            return

@@ -1,0 +1,149 @@
+"""The links for what went wrong: the fault, and the later troubles as obstacles or aftermath."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Source
+from ha_report.facts.lasting_facts import ids_of
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.absences import Onset
+from ha_report.history.time_bounds import Bounds, at
+from ha_report.incidents.account.fault import (
+    can_explain,
+    cause_key,
+    fault_finding,
+    is_fencing,
+    onset_of,
+    telling_findings,
+)
+from ha_report.incidents.account.model import AccountLink, ExplainedLink, LinkRole, explained_by, link_of
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.model import Incident
+from ha_report.results.finding import Finding, Topic
+from ha_report.times import microseconds
+from ha_report.translation import Phrase
+from ha_report.wording.labels import OTHER_LABEL
+from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar
+from ha_report.wording.times import time_formatter
+
+
+def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Iterator[ExplainedLink]:
+    """Yield the fault, then the other troubles.  Repeats share a link, and a cause is attached only to its first."""
+    telling, fault, onset = telling_findings(findings), fault_finding(incident, findings), onset_of(incident)
+    owners = _findings_by_trouble(incident, telling)
+
+    def repeat_key(fact: Fact) -> tuple[object, ...]:
+        owner = owners.get(fact.id)
+        return fact.kind, fact.resource or fact.node, fact.detail, fact.how, owner and cause_key(owner)
+
+    groups = grouped(_later_troubles(incident, onset), repeat_key)
+    if onset:
+        repeats = groups.pop(repeat_key(onset[0]), [])
+        yield explained_by(_fault_link(data, onset, repeats), fault)
+    else:
+        yield explained_by(stop_link(data, incident, LinkRole.FAULT), fault)
+    told = {cause_key(fault)} if fault else set()
+    for facts in _with_similar_joined(list(groups.values())):
+        finding = owners.get(facts[0].id)
+        link = _trouble_link(data, _role_of(data, incident, facts[0]), facts)
+        if finding is None or cause_key(finding) in told:
+            yield ExplainedLink(link)
+        else:
+            told.add(cause_key(finding))
+            yield explained_by(link._replace(holds=link.holds or bool(finding.claim.outages)), finding)
+    for finding in telling:
+        if cause_key(finding) not in told and (finding is telling[0] or finding.claim.outages):
+            told.add(cause_key(finding))
+            yield explained_by(_finding_link(incident, finding), finding)
+
+
+def _findings_by_trouble(incident: Incident, findings: Sequence[Finding]) -> dict[str, Finding]:
+    troubles = {fact.id: fact for fact in incident.troubles}
+    if len(troubles) == 1:
+        return {}  # it is the fault
+    return {
+        fact_id: finding
+        for finding in reversed(findings)
+        for fact_id in finding.claim.facts
+        if fact_id in troubles and can_explain(finding, troubles[fact_id])
+    }
+
+
+def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]:
+    """Yield the troubles after the onset, without the absences that a fencing implies."""
+    fenced = {fact.node for fact in incident.troubles if fact.kind in (FactKind.FENCED, FactKind.FENCING_NOTIFIED)}
+    first = set(ids_of(onset))
+    for fact in incident.troubles:
+        is_implied = fact.how == Onset.UNKNOWN.value or (fact.how == Onset.LEFT.value and fact.node in fenced)
+        if not (fact.id in first or is_fencing(fact) or is_implied):
+            yield fact
+
+
+def _with_similar_joined(groups: Sequence[list[Fact]]) -> list[list[Fact]]:
+    """Join the single troubles that hit several resources or nodes at once."""
+    similar = group_similar(group[0] for group in groups if len(group) == 1)
+    return sorted([*similar, *(group for group in groups if len(group) > 1)], key=lambda group: order_of(group[0]))
+
+
+def _fault_link(data: ClusterData, onset: Sequence[Fact], repeats: Sequence[Fact]) -> AccountLink:
+    """Tell the first trouble, and the gravest other sign of it."""
+    first, *signs = group_similar(onset)
+    link = _trouble_link(data, LinkRole.FAULT, [onset[0], *repeats] if repeats else first)
+    graver = [
+        facts
+        for facts in signs
+        if facts[0].kind is not FactKind.LINK_DOWN and facts[0].how not in (Onset.FENCED.value, Onset.UNKNOWN.value)
+    ]
+    text = link.statement.text
+    if graver:
+        text = Phrase.joined([link.statement.sentence, describe_start(data, graver[-1], time_formatter(data)).text])
+    return link._replace(statement=link.statement._replace(text=text, facts=ids_of([*onset, *repeats])))
+
+
+def stop_link(data: ClusterData, incident: Incident, role: LinkRole) -> AccountLink:
+    """Tell the outage itself, where nothing failed."""
+    outage = incident.outages[0]
+    stopped = group_similar(fact._replace(end=None) for fact in outage.facts)[0]
+    return link_of(role, outage.begin, describe_start(data, stopped, None), stopped)
+
+
+def _trouble_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
+    first = facts[0]
+    is_repeated = len({fact.resource or fact.node for fact in facts}) == 1 and (len(facts) > 1 or first.occurrences > 1)
+    statement = describe_recurrence(facts, time_formatter(data)) if is_repeated else describe_start(data, facts, None)
+    return link_of(role, first.begin, statement, facts)._replace(holds=facts[-1].lasts, states_time=is_repeated)
+
+
+def _role_of(data: ClusterData, incident: Incident, trouble: Fact) -> LinkRole:
+    """A later trouble held the recovery up if a service was waiting for what failed."""
+    if trouble.kind is FactKind.FENCING_FAILED:
+        return LinkRole.OBSTACLE
+    if trouble.kind in (FactKind.FENCING_NOTIFIED, FactKind.RAN_TWICE):
+        return LinkRole.AFTERMATH
+    service = service_of(data, trouble.resource) if trouble.resource else None
+    for outage in reversed(incident.outages):
+        is_waiting = outage.end is None or order_of(trouble) <= max(fact.span[1] for fact in outage.facts)
+        if is_waiting and (service is None or service.name == outage.service):
+            return LinkRole.OBSTACLE
+    return LinkRole.AFTERMATH
+
+
+def _finding_link(incident: Incident, finding: Finding) -> AccountLink:
+    """Tell a finding that explains no single trouble, such as the scheduler's refusal to start a service."""
+    claim = finding.claim
+    holds = claim.over_us is None and (incident.lasts or bool(claim.outages))
+    is_obstacle = bool(claim.outages) or claim.topic in (Topic.HELD_BACK, Topic.FENCING)
+    time = Bounds()
+    if finding.time and not holds and microseconds(finding.time) >= incident.span[0]:
+        time = at(microseconds(finding.time))
+    sources = tuple(Source(line.file, line.line) for line in finding.evidence[:1])
+    statement = Statement(
+        Phrase.joined([finding.title]), (*claim.facts, *claim.stated) or ids_of(incident.facts[:1]), sources
+    )
+    if is_obstacle:
+        return AccountLink(
+            LinkRole.OBSTACLE, time, statement, Phrase("Recovery blocked"), node=finding.node, holds=holds
+        )
+    label = Phrase(OTHER_LABEL, node=finding.node)
+    return AccountLink(LinkRole.AFTERMATH, time, statement, label, node=finding.node, holds=holds)
