@@ -34,6 +34,8 @@ class IncidentEntry(NamedTuple):
     def title(self) -> str:
         """The title for a row.  It is shortened only here, after masking."""
         title = short_title(self.full_title) if self.proof else self.full_title
+        if self.setback and self.setback[0].isupper():
+            return Phrase.joined([Phrase("{sentence}.", sentence=title), short_title(self.setback)])
         if self.setback:
             return Phrase("{first}; then {later}", first=title, later=short_title(self.setback))
         return title

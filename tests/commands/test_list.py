@@ -188,7 +188,7 @@ def test_an_address_that_moves_during_a_takeover_is_no_outage_of_its_own(inciden
 
 
 def test_a_ban_that_is_gone_still_explains_the_wait():
-    assert "Why no failover: mweber banned" in run("show", MORNING).stdout
+    assert "Obstacle mweber banned" in run("show", MORNING).stdout
 
 
 def test_a_failure_without_a_time_is_listed(tmp_path):

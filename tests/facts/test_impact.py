@@ -20,7 +20,7 @@ def test_a_resource_that_needs_the_failed_one_is_affected_and_a_bystander_is_not
     lines = [*(start(0, name) for name in names), result(100, "monitor", 1)]
     lines += [*(stop(101, name) for name in names), *(start(105, name, "blue") for name in names)]
     [part] = impact(read(*lines, files={"crm_configure.txt": CONFIGURATION}))
-    assert part.sentence.startswith("web and app moved from red to blue")
+    assert part.sentence.startswith("g (web and app) moved from red to blue")
 
 
 def test_the_result_of_a_fencing_replaces_its_request(read):

@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import FactKind, order_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
-from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
+from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, total_length
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
 from ha_report.wording.resource_sentences import how_often
@@ -39,18 +39,20 @@ def _is_proven(outage: ServiceOutage) -> bool:
 
 
 def _text(data: ClusterData, outages: Sequence[ServiceOutage]) -> str:
-    """Return services with the length and time of their longest outage."""
+    """Return the service that was hit hardest with its downtime, as the list has it, and then the others."""
     longest = max(outages, key=lambda outage: likely_length_us(outage.length))
     names = list(dict.fromkeys(outage.service for outage in (longest, *outages)))
     time = time_formatter(data)(longest.begin.latest_us or order_of(longest.facts[0]))  # it was surely down then
+    own = [outage for outage in outages if outage.service == longest.service]
     words = {
-        "names": list_text(names),
-        "length": including_planned_stop(for_how_long(longest.length), [longest]),
+        "names": longest.service,
+        "length": including_planned_stop(for_how_long(total_length(outage.length for outage in own)), own),
         "time": time,
     }
-    if len(outages) == 1:
-        return Phrase("{names}, {length|} around {time}", **words)
-    if len(names) == 1:
-        return Phrase("{names}, {often}, the longest {length|} around {time}", often=how_often(len(outages)), **words)
-    words["names"] = list_text(names[1:])
-    return Phrase("{service}, {length|} around {time}; also {names}", service=longest.service, **words)
+    if len(own) == 1:
+        text = Phrase("{names}, {length|} around {time}", **words)
+    elif words["length"]:
+        text = Phrase("{names}, {often}, {length} in all, longest around {time}", often=how_often(len(own)), **words)
+    else:
+        text = Phrase.joined([longest.service, how_often(len(own))], ", ")
+    return Phrase("{what}; also {names}", what=text, names=list_text(names[1:])) if names[1:] else text

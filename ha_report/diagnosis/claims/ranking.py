@@ -25,11 +25,12 @@ from ha_report.history.later_recovery import cluster_recovered_after_finding
 from ha_report.history.remaining_effects import is_cleaned_up, starts_under_way
 from ha_report.history.service_state import down_resources
 from ha_report.history.waiting_resources import waiting_for
+from ha_report.incidents.account.fault import is_about_fault
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.knowledge.confidence import finding_rank
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.results.finding import Basis, Depth, Finding, Topic
 from ha_report.times import microseconds
 
 SEVERITIES = ("error", "warning", "notice")
@@ -66,6 +67,7 @@ class Rank(NamedTuple):
     spares_services: bool  # no service is down now because of it
     outage: OutageRelevance
     later_incidents: int  # among past troubles, the latest incident comes first
+    is_sequel: bool  # within a past incident, the fault comes first if anything is known of its cause
     spared_nodes: bool  # within a past incident, what took a node down comes first
     confidence: int
     time_us: int  # the earliest is most likely the cause of the others
@@ -83,6 +85,7 @@ def ranks_of(data: ClusterData, claims: Mapping[int, Finding], rules: Mapping[st
     latest = max(
         (finding.time for finding in claims.values() if finding.time and finding.severity == "error"), default=None
     )
+    sequels = _sequels(data, claims)
     restarted = _likely_restarted_resources(data)
     held_back = {
         name
@@ -107,12 +110,25 @@ def ranks_of(data: ClusterData, claims: Mapping[int, Finding], rules: Mapping[st
             severity=SEVERITIES.index(_severity(data, finding)),
             spares_services=not _explains_outage(data, finding),
             outage=outage,
+            is_sequel=outage > OutageRelevance.NONE and number in sequels,
             spared_nodes=outage > OutageRelevance.NONE and not involves_node_loss(data, finding),
             later_incidents=later_incident_counts.get(id(finding), 0) if outage > OutageRelevance.NONE else 0,
             confidence=finding_rank(finding.confidence),
             time_us=microseconds(finding.time) if finding.time else END_OF_TIME,
         )
     return dict(sorted(ranks.items(), key=lambda entry: entry[1]))
+
+
+def _sequels(data: ClusterData, claims: Mapping[int, Finding]) -> set[int]:
+    """Return the claims on the later troubles of incidents whose fault another claim explains."""
+    explained, later = set(), {}
+    for number, finding in claims.items():
+        for incident in incidents_about(data, finding)[-1:]:
+            if not is_about_fault(incident, finding):
+                later[number] = incident.number
+            elif finding.basis is not Basis.NONE:
+                explained.add(incident.number)
+    return {number for number, incident_number in later.items() if incident_number in explained}
 
 
 def _explains_outage(data: ClusterData, finding: Finding) -> bool:

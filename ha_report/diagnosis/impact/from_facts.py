@@ -23,6 +23,7 @@ from ha_report.wording.statements import (
 )
 from ha_report.wording.times import TimeFormatter, for_how_long, time_formatter, when_phrase
 
+_UNAVAILABLE = (FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
 _FENCINGS = (FactKind.FENCED, FactKind.FENCING_REQUESTED)
 _MAX_QUOTED = 2  # lines for each sentence
 
@@ -61,7 +62,7 @@ def _impact_statements(data: ClusterData, finding: Finding, causes: Sequence[Fac
         first = fact_with_id(data, link.statement.facts[0])
         is_in_title = link.kind in _FENCINGS and first.id in finding.claim.facts
         is_related = first.resource in resources or not effects.isdisjoint(link.statement.facts)
-        if (is_related or (link.role is LinkRole.OBSTACLE and first.resource is None)) and not is_in_title:
+        if (is_related or (link.role is LinkRole.OBSTACLE and link.kind in _UNAVAILABLE)) and not is_in_title:
             yield _with_time(link, clock)
 
 

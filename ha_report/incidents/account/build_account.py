@@ -7,7 +7,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
-from ha_report.history.time_bounds import Bounds
+from ha_report.history.time_bounds import Bounds, at, last_of
 from ha_report.incidents.account.interventions import repair_links, trigger_links
 from ha_report.incidents.account.lasting_links import lasting_links
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole, link_of
@@ -15,7 +15,7 @@ from ha_report.incidents.account.responses import response_links
 from ha_report.incidents.account.trouble_links import stop_link, trouble_links
 from ha_report.incidents.course import RecoveryCourse
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
 
 _ROLES_AT_ONE_TIME = (LinkRole.TRIGGER, LinkRole.OBSTACLE, LinkRole.REPAIR, LinkRole.RESPONSE, LinkRole.AFTERMATH)
@@ -35,9 +35,7 @@ def account_of(
     consequences = [link for link in consequences_of(data, incident) if not _is_told(link, fault.link, repairs)]
     obstacles = list(_obstacle_links(data, incident, course, [fault, *troubles]))
     if obstacles and incident.lasts:  # these also say who put a node in standby
-        consequences = [
-            link for link in consequences if link.role is not LinkRole.OBSTACLE or link.kind is FactKind.BANNED
-        ]
+        consequences = [link for link in consequences if link.kind not in (FactKind.STANDBY, FactKind.MAINTENANCE)]
     lasting = [link for link in consequences if link.holds and link.kind not in OUTAGES]
     others = [*_untold(obstacles, [*triggers, *lasting]), *repairs, *consequences]
     later = sorted([*troubles, *map(ExplainedLink, others)], key=lambda each: _position(each.link))
@@ -88,16 +86,17 @@ def _obstacle_links(
     data: ClusterData, incident: Incident, course: RecoveryCourse, troubles: Sequence[ExplainedLink]
 ) -> Iterator[AccountLink]:
     """Yield why the service had nowhere to run, unless a finding says so, or it is the very loss of its node."""
-    if any(finding and finding.claim.topic is Topic.HELD_BACK and finding.claim.outages for _, finding in troubles):
+    if any(finding and finding.claim.outages and link.kind in (None, *OUTAGES) for link, finding in troubles):
         return
     main = incident.main_outage
     holds = main is not None and main.end is None
+    time = Bounds() if holds else at(last_of(course.stranded.time_us, troubles[0].link.time.time_us))
     lost = {fact.id for fact in incident.troubles}
     for statement in course.obstacles:
         if lost.issuperset(statement.facts):
             continue
         fact = fact_with_id(data, statement.facts[0])
-        link = link_of(LinkRole.OBSTACLE, Bounds() if holds else course.stranded, statement, [fact])
+        link = link_of(LinkRole.OBSTACLE, time, statement, [fact])
         if fact.kind in OUTAGES:
             link = link._replace(label=Phrase("Nowhere to run"), node=None)
         elif fact.kind is FactKind.CHANGED:

@@ -72,6 +72,8 @@ def is_about_fault(incident: Incident, finding: Finding) -> bool:
         return False
     if any(fact.id in finding.claim.facts for fact in onset):
         return True
+    if finding.resource and onset[0].resource is None and finding.claim.topic is Topic.FAULT:
+        return False
     explained = [fact for fact in incident.troubles if fact.id in finding.claim.facts]
     if explained:
         return onset[0].kind is not FactKind.FAILED and all(map(is_fencing, explained))
@@ -81,7 +83,10 @@ def is_about_fault(incident: Incident, finding: Finding) -> bool:
 def can_explain(finding: Finding, trouble: Fact) -> bool:
     """Say whether a finding can give a trouble's cause.  One on a refused start or a fencing may only mention it."""
     if finding.claim.topic is Topic.HELD_BACK:
-        return trouble.kind is FactKind.PING_LOST or trouble.how == Onset.UNKNOWN.value
+        is_named = trouble.id in finding.claim.facts or trouble.id in finding.claim.stated
+        return (
+            trouble.kind is FactKind.PING_LOST and (is_named or trouble.lasts)
+        ) or trouble.how == Onset.UNKNOWN.value
     if finding.claim.topic is Topic.FENCING:
         return trouble.kind not in _LOSSES_OF_CONTACT or trouble.how == Onset.UNKNOWN.value
     return True

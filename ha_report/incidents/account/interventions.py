@@ -4,8 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, NODE_KINDS, TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.files.safe_regex import lazy_compile
@@ -27,25 +27,39 @@ def trigger_links(data: ClusterData, incident: Incident, fault: Finding | None) 
     """Yield the changes that the fault's finding connects with it, and the request that the cluster was carrying out."""
     if fault:
         begin_us = order_of(incident.troubles[0] if incident.troubles else incident.outages[0].facts[0])
-        earlier = [fact for fact in _causing_changes(data, fault) if fact.span[0] <= begin_us + ROUNDING]
+        earlier = [fact for fact in _causing_changes(data, incident, fault) if fact.span[0] <= begin_us + ROUNDING]
         for fact in earlier[-_MAX_TRIGGERS:]:
             yield _action_link(data, LinkRole.TRIGGER, [fact])
-    if incident.request:
+    if incident.request and _was_carrying_out(incident):
         yield _request_link(data, incident, incident.request)
 
 
-def _causing_changes(data: ClusterData, finding: Finding) -> list[Fact]:
-    """Return the changes that are part of the proof, or that name the faulty thing.  Mere closeness in time is not enough."""
-    faulty, changes = finding.claim.faulty, _changes_by_source(data)
-    if not changes:
-        return []
+def _was_carrying_out(incident: Incident) -> bool:
+    """Say whether the first trouble can have come of a request.  A later failed monitor or crash is a coincidence."""
+    return not incident.troubles or _is_failed_action(incident.troubles[0])
+
+
+def _is_failed_action(trouble: Fact) -> bool:
+    return trouble.kind is FactKind.FAILED and trouble.detail != "monitor"
+
+
+def _causing_changes(data: ClusterData, incident: Incident, finding: Finding) -> list[Fact]:
+    """Return the changes that are part of the proof, name the faulty thing, or asked for the action that failed."""
+    faulty = finding.claim.faulty
     lines = [line for part in finding.parts if part.is_trigger or part.aspect is Aspect.CAUSE for line in part.proof]
     changed = [line for part in finding.parts if part.aspect is Aspect.CHANGED for line in part.proof]
     lines += [line for line in changed if faulty and faulty in line.text]
     if not changed:
         lines += finding.evidence
-    sources = (Source(line.file, line.line) for line in lines)
-    return sorted(dict.fromkeys(changes[source] for source in sources if source in changes), key=order_of)
+    causing = _changes_in(data, lines)
+    if incident.troubles and _is_failed_action(first := incident.troubles[0]):
+        orders = (fact for fact in _changes_in(data, changed) if fact.how in (*CONFIGURATION_KINDS, TICKET))
+        causing += [fact for fact in orders if order_of(first) - order_of(fact) <= SETTLED][-1:]
+    return sorted(dict.fromkeys(causing), key=order_of)
+
+
+def _changes_in(data: ClusterData, lines: Sequence[Evidence]) -> list[Fact]:
+    return list(filter(None, (_changes_by_source(data).get(Source(line.file, line.line)) for line in lines)))
 
 
 @per_cluster
@@ -68,7 +82,9 @@ def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) 
     ending = fact_with_id(data, course.ended_by.facts[0]) if course.ended_by else None
     if ending:
         yield from _ending_links(data, ending)
-        for fact in _changes_before(data, incident, ending)[-_MAX_CHANGES:]:
+    main = incident.main_outage
+    if course.obstacles and main and main.end and main.end.latest_us:
+        for fact in _changes_before(data, incident, main.end.latest_us)[-_MAX_CHANGES:]:
             yield _action_link(data, LinkRole.REPAIR, [fact])
     for fact in incident.troubles:
         if fact.kind is FactKind.FENCING_CONFIRMED:
@@ -86,14 +102,14 @@ def _ending_links(data: ClusterData, ending: Fact) -> Iterator[AccountLink]:
         yield link._replace(statement=link.statement._replace(text=text))
 
 
-def _changes_before(data: ClusterData, incident: Incident, ending: Fact) -> list[Fact]:
+def _changes_before(data: ClusterData, incident: Incident, end_us: int) -> list[Fact]:
     """Return what was changed in the troubled resources or on their nodes, from the last trouble to the recovery."""
-    troubles = [fact for fact in incident.troubles if order_of(fact) < ending.span[1]]
+    troubles = [fact for fact in incident.troubles if order_of(fact) < end_us]
     if not troubles:
         return []
     nodes = {fact.node for fact in troubles}
     families = {family_of(data, fact.resource) for fact in troubles if fact.resource}
-    changes = facts_during(data, (order_of(troubles[-1]), ending.span[1]), FactKind.CHANGED)
+    changes = facts_during(data, (order_of(troubles[-1]), end_us), FactKind.CHANGED)
     edits = {source for fact in changes if fact.how == FILE for source in fact.sources}
 
     def is_repair(change: Fact) -> bool:

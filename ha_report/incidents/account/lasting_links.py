@@ -14,6 +14,7 @@ from ha_report.history.last_state import resource_location
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.wording.resource_sentences import UNPROMOTED_RUN
 from ha_report.wording.statements import describe_facts
@@ -48,9 +49,8 @@ def _present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
         for fact in (*incident.facts, *holds)
         if fact.lasts and (fact.resource is None or fact.resource in failed or is_user_service(data, fact.resource))
     ]
-    recovered = {fact.resource for outage in incident.outages if outage.end for fact in outage.facts}
     for name in failed:
-        present += _final_state(data, incident, name, recovered)
+        present += _final_state(data, incident, name)
     if any(fact.kind is FactKind.DOWN for fact in present):
         failed_on = {fact.node for fact in incident.troubles if fact.detail == "start"}
         present += [fact for fact in _unavailable_nodes(data) if fact.node not in failed_on]
@@ -78,21 +78,21 @@ def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
     return fact._replace(others=tuple(nodes))
 
 
-def _final_state(
-    data: ClusterData, incident: Incident, resource: str, recovered: Collection[str | None]
-) -> Iterator[Fact]:
+def _final_state(data: ClusterData, incident: Incident, resource: str) -> Iterator[Fact]:
     """Yield what keeps the cluster from acting on a resource, and where it runs unless a response says so."""
-    lasting = [fact for fact in _ongoing_facts(data, resource) if fact.span[0] <= incident.span[1] + SETTLED]
+    arrivals = {fact.end for fact in incident.facts if fact.resource == resource and fact.kind in OUTAGES and fact.end}
+    lasting = _ongoing_facts(data, resource)
+    if arrivals or incident.number != len(incidents_of(data)):  # where it went after that is another story
+        lasting = [fact for fact in lasting if fact.span[0] <= incident.span[1] + SETTLED]
     yield from (fact for fact in lasting if fact.kind is FactKind.HELD)
-    if resource in recovered and not incident.lasts:
-        return
     runs = [fact for fact in lasting if fact.kind is FactKind.RAN]
-    if promoted := [fact for fact in lasting if fact.kind is FactKind.PROMOTED]:
-        yield from promoted
+    if any(fact.kind is FactKind.PROMOTED for fact in _ongoing_facts(data, resource)):
+        yield from (fact for fact in lasting if fact.kind is FactKind.PROMOTED and fact.begin not in arrivals)
     elif replicas := {row.node for row in states_of(data, resource) if row.role in UNPROMOTED}:
-        yield from (run._replace(detail=UNPROMOTED_RUN) for run in runs if run.node in replicas and incident.lasts)
+        is_current = incident.lasts or incident.number == len(incidents_of(data))
+        yield from (run._replace(detail=UNPROMOTED_RUN) for run in runs if run.node in replicas and is_current)
     else:
-        yield from runs
+        yield from (run for run in runs if run.begin not in arrivals)
 
 
 @per_cluster

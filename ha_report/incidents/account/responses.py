@@ -4,9 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
-from ha_report.facts.all_facts import facts_of
+from ha_report.facts.all_facts import facts_following, facts_of
 from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
-from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
@@ -14,15 +13,18 @@ from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 from ha_report.wording.statements import (
     describe_end,
     describe_recurrence,
     describe_start,
     displayed_time,
     group_similar,
+    statement_of,
 )
 from ha_report.wording.times import time_formatter
 
+_MAX_NAMED_PARTS = 3
 _SEPARATIONS = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.PING_LOST)
 
 
@@ -39,6 +41,7 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
                 is_outcome = main is not None and service == main.service and outage is outages[-1]
                 yield link if is_outcome else link._replace(brief=None)
     yield from _return_links(data, incident)
+    yield from _expired_ban_links(data, incident)
 
 
 def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
@@ -69,14 +72,15 @@ def _quorum_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
 def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str | None, Fact]) -> AccountLink | None:
     """Tell how an outage ended, by the promotion or by the part that came up last."""
     last = max(outage.facts, key=lambda fact: (fact.kind is FactKind.NOT_PROMOTED, fact.span[1]))
-    kind = FactKind.PROMOTED if last.kind is FactKind.NOT_PROMOTED else FactKind.RAN
-    arrival = transfers.get(last.id) or _runs_by_begin(data, kind).get((last.resource, last.end))
+    arrival = transfers.get(last.id) or run_after(data, last)
     if arrival is None:
         return None
     moves = [transfers[fact.id] for fact in outage.facts if fact.id in transfers]
-    told = [arrival] if kind is FactKind.PROMOTED else _arrived_together(data, outage, arrival, moves)
-    statement = describe_start(data, told, None)._replace(facts=ids_of([arrival, *moves, *outage.facts]))
-    link = link_of(LinkRole.RESPONSE, displayed_time(arrival), statement, told)
+    told = [arrival] if arrival.kind is FactKind.PROMOTED else _arrived_together(data, outage, arrival, moves)
+    statement = statement_of(
+        describe_start(data, told, None).text, list(dict.fromkeys([arrival, *moves, *outage.facts]))
+    )
+    link = link_of(LinkRole.RESPONSE, displayed_time(arrival), statement, [arrival._replace(resource=outage.service)])
     if any(fact.kind is not FactKind.UNSEEN for fact in outage.facts):
         link = link._replace(downtime=with_planned_stop(data, outage).length)
     return link._replace(brief=_brief(arrival, last.node)) if arrival.node else link
@@ -87,9 +91,12 @@ def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, m
     way = arrival.kind, arrival.node, arrival.others
     parts = [move for move in moves if (move.kind, move.node, move.others) == way] or [arrival]
     service = service_of(data, str(arrival.resource))
-    if service and {part.resource for part in parts}.issuperset(service.resources):
+    names = [str(part.resource) for part in parts]
+    if service is None or len(names) == 1 or outage.service in names or set(names) != set(service.resources):
+        return parts
+    if len(names) > _MAX_NAMED_PARTS:
         return [arrival._replace(resource=outage.service)]
-    return parts
+    return [arrival._replace(resource=Phrase("{what} ({why})", what=outage.service, why=listed(names)))]
 
 
 def _brief(arrival: Fact, former_node: str | None) -> str:
@@ -100,6 +107,12 @@ def _brief(arrival: Fact, former_node: str | None) -> str:
     if former_node == arrival.node:
         return Phrase("restarted it on {node}", node=arrival.node)
     return Phrase("moved it to {node}", node=arrival.node)
+
+
+def run_after(data: ClusterData, outage: Fact) -> Fact | None:
+    """Return the start or promotion that ended the outage of a resource."""
+    kind = FactKind.PROMOTED if outage.kind is FactKind.NOT_PROMOTED else FactKind.RAN
+    return _runs_by_begin(data, kind).get((outage.resource, outage.end))
 
 
 @per_cluster
@@ -122,3 +135,20 @@ def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
                 )
         if ended:
             return
+
+
+def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+    """Yield the end of a ban that neither a clean-up nor the restart of its node explains."""
+    restarted = {fact.node for fact in incident.facts if fact.kind in (FactKind.ABSENT, FactKind.FENCED)}
+    failures = (fact for fact in incident.troubles if fact.kind is FactKind.FAILED and fact.node not in restarted)
+    latest = {(fact.resource, fact.node): fact for fact in failures}.values()
+    uncleared = (fact for fact in latest if not facts_following(data, fact, FactKind.CLEANED_UP))
+    bans = [
+        ban
+        for fact in uncleared
+        for ban in facts_following(data, fact, FactKind.BANNED)
+        if ban.end and ban.end.latest_us
+    ]
+    for facts in group_similar(bans, by_end=True):
+        if facts[0].end and (statement := describe_end(facts, None)):
+            yield link_of(LinkRole.RESPONSE, facts[0].end, statement, facts)._replace(label=Phrase("Ban lifted"))

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
+from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset
@@ -18,14 +19,17 @@ from ha_report.incidents.account.fault import (
     telling_findings,
 )
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, LinkRole, explained_by, link_of
+from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.client_services import service_of
-from ha_report.incidents.model import Incident
+from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.results.finding import Finding, Topic
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from ha_report.wording.labels import OTHER_LABEL
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar
 from ha_report.wording.times import time_formatter
+
+_IMPLIED_ABSENCES = (Onset.FENCED.value, Onset.UNKNOWN.value, Onset.LEFT.value)
 
 
 def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Iterator[ExplainedLink]:
@@ -53,7 +57,8 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
             told.add(cause_key(finding))
             yield explained_by(link._replace(holds=link.holds or bool(finding.claim.outages)), finding)
     for finding in telling:
-        if cause_key(finding) not in told and (finding is telling[0] or finding.claim.outages):
+        retells_fault = bool(onset) and onset[0].id in finding.claim.facts and can_explain(finding, onset[0])
+        if cause_key(finding) not in told and not retells_fault and (finding is telling[0] or finding.claim.outages):
             told.add(cause_key(finding))
             yield explained_by(_finding_link(incident, finding), finding)
 
@@ -88,17 +93,18 @@ def _with_similar_joined(groups: Sequence[list[Fact]]) -> list[list[Fact]]:
 
 def _fault_link(data: ClusterData, onset: Sequence[Fact], repeats: Sequence[Fact]) -> AccountLink:
     """Tell the first trouble, and the gravest other sign of it."""
-    first, *signs = group_similar(onset)
-    link = _trouble_link(data, LinkRole.FAULT, [onset[0], *repeats] if repeats else first)
+    results = [fact for fact in onset if fact.kind in FENCING_RESULTS]
+    first, *signs = group_similar(results if results and onset[0].how != "client" else onset)
+    link = _trouble_link(data, LinkRole.FAULT, [first[0], *repeats] if repeats else first)
     graver = [
         facts
         for facts in signs
-        if facts[0].kind is not FactKind.LINK_DOWN and facts[0].how not in (Onset.FENCED.value, Onset.UNKNOWN.value)
+        if facts[0].kind not in (FactKind.LINK_DOWN, first[0].kind) and facts[0].how not in _IMPLIED_ABSENCES
     ]
     text = link.statement.text
     if graver:
         text = Phrase.joined([link.statement.sentence, describe_start(data, graver[-1], time_formatter(data)).text])
-    return link._replace(statement=link.statement._replace(text=text, facts=ids_of([*onset, *repeats])))
+    return link._replace(statement=link.statement._replace(text=text, facts=ids_of([*first, *onset, *repeats])))
 
 
 def stop_link(data: ClusterData, incident: Incident, role: LinkRole) -> AccountLink:
@@ -125,8 +131,15 @@ def _role_of(data: ClusterData, incident: Incident, trouble: Fact) -> LinkRole:
     for outage in reversed(incident.outages):
         is_waiting = outage.end is None or order_of(trouble) <= max(fact.span[1] for fact in outage.facts)
         if is_waiting and (service is None or service.name == outage.service):
-            return LinkRole.OBSTACLE
+            return LinkRole.AFTERMATH if _is_of_spare_copy(data, trouble, outage) else LinkRole.OBSTACLE
     return LinkRole.AFTERMATH
+
+
+def _is_of_spare_copy(data: ClusterData, trouble: Fact, outage: ServiceOutage) -> bool:
+    """Say whether a copy failed to start while that on another node was being promoted."""
+    lost = (fact for fact in outage.facts if fact.kind is FactKind.NOT_PROMOTED and fact.resource == trouble.resource)
+    promotions = filter(None, (run_after(data, fact) for fact in lost))
+    return trouble.detail == "start" and any(promotion.node != trouble.node for promotion in promotions)
 
 
 def _finding_link(incident: Incident, finding: Finding) -> AccountLink:

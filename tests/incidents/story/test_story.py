@@ -22,7 +22,7 @@ def test_a_failed_monitor_and_the_move_after_it_are_told_in_order():
     assert in_order(
         [
             "A health check found r_ip not running on node01",
-            "r_ip and r_app moved from node01 to node02, down for at most 5.3 s",
+            "r_ip and r_app moved from node01 to node02",
         ],
         story,
     )
@@ -131,7 +131,7 @@ def test_a_move_is_one_line_from_the_decision_to_the_start():
     ]
     assert story_of(events) == [
         "r_ip started on node01",
-        "r_ip moved from node01 to node02, down for 2.5 s",
+        "r_ip moved from node01 to node02",
     ]
 
 
@@ -144,7 +144,7 @@ def test_a_stop_long_before_a_start_keeps_its_line():
     assert story_of(events) == [
         "r_ip started on node01",
         "r_ip went down",
-        "r_ip started again on node01, down for 80 s",
+        "r_ip started again on node01",
     ]
 
 
@@ -165,5 +165,5 @@ def test_what_ran_on_a_lost_node_moved_from_there():
     ]
     assert story_of(events)[1:] == [
         "node02 was fenced by node01",
-        "r_ip moved from node02 to node01, down for 2 s to 10 s",
+        "r_ip moved from node02 to node01",
     ]

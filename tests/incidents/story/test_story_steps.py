@@ -42,10 +42,10 @@ def test_a_move_that_only_statuses_show_was_after_the_last_one_with_the_old_node
     assert sentences(read(files=files)) == ["web moved from red to blue between 10:10:00 and 10:20:00"]
 
 
-@pytest.mark.parametrize(("length", "text"), [(0.25, "less than 1"), (1, "1"), (9.5, "9.5"), (10, "10"), (60, "60")])
-def test_a_restart_within_a_minute_is_one_step_with_fewer_digits_for_a_longer_time(read, length, text):
+@pytest.mark.parametrize("length", [0.25, 60])
+def test_a_restart_within_a_minute_is_one_step(read, length):
     log = read(start(0), stop(100), start(100 + length))
-    assert sentences(log) == ["web started on red", f"web started again on red, down for {text} s"]
+    assert sentences(log) == ["web started on red", "web started again on red"]
 
 
 def test_the_proof_of_fencing_is_the_attempt_that_worked(read):
@@ -71,7 +71,7 @@ def test_equal_sides_come_together_and_a_node_that_was_cut_off_comes_back(read, 
 
 def test_what_stopped_on_two_nodes_moved_from_the_one_where_it_stopped_last(read):
     log = read(start(0), start(5, node="blue"), stop(100), stop(102, node="blue"), start(104))
-    assert sentences(log)[2:] == ["web stopped on red", "web moved from blue to red, down for 2 s"]
+    assert sentences(log)[2:] == ["web stopped on red", "web moved from blue to red"]
 
 
 def test_two_resources_that_start_with_the_cluster_are_one_step(read):

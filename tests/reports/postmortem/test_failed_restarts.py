@@ -132,7 +132,7 @@ def test_a_clean_up_and_its_command_are_one_repair(source):
         line("12:02", "node01", "Removing resource web from executor for tengine"),
         result("12:04", "start", "node01"),
     )
-    assert render(report_of(path)).partition("## What was done")[2].count("clean") == 1
+    assert render(report_of(path)).count("clean") == 1
 
 
 @pytest.mark.parametrize("error", ["98: Address already in use", "99: Cannot assign requested address"])

@@ -76,10 +76,10 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
     found = sections((*FAILOVER[:2], fenced, *FAILOVER[2:]))
     assert "Service was interrupted for" in found["Summary"]
     assert "web was down for" in found["Impact"]
-    assert re.findall(r"\| (\d\S+) \|", found["Timeline"]) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00"]
+    assert re.findall(r"\| (?:by )?(\d\S+) \|", found["Timeline"]) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00"]
     assert "To fence a server is" in found["Timeline"]
     assert found["Cause"].strip().endswith("or lost power or its network. The records do not establish the cause.")
-    assert "web moved from node01 to node02" in found["What the cluster did"]
+    assert "web moved from node01 to node02" in found["Timeline"]
     assert "What remains" not in found
 
 
@@ -116,7 +116,7 @@ def test_a_customer_gets_no_step_of_the_remedy(nic):
     assert [step for step in nic.verdict.finding.remedy if step.removeprefix("$ ")[:25] in text] == []
 
 
-def test_a_long_timeline_keeps_its_first_and_last_event_and_says_that_it_is_shortened(sections):
+def test_repeated_failures_are_one_row_of_the_timeline(sections):
     lines = [result("00:00", "start", "node01")]
     for minute in range(10, 40):
         here, there = ("node02", "node01") if minute % 2 else ("node01", "node02")
@@ -124,21 +124,24 @@ def test_a_long_timeline_keeps_its_first_and_last_event_and_says_that_it_is_shor
         lines.append(result(f"{minute}:02", "start", there))
     timeline = sections(lines)["Timeline"]
     times = re.findall(r"\| (\d\S+) \|", timeline)
-    assert (len(times), times[0], times[-1]) == (MAX_LINKS, "02:10:00", "02:39:02")
+    assert (len(times), times[0], times[-1]) == (3, "02:10:00", "02:39:02")
+    assert "30 times" in timeline
+
+
+def test_a_long_timeline_keeps_its_fault_and_says_that_it_is_shortened(sections):
+    lines = [result("00:00", "start", "node01"), result("10:00", "monitor", "node01", "not running")]
+    lines += [
+        result(f"{10 + number // 3}:{number % 3 * 20:02}", "start", "node01", "error").replace("web", f"app{number}")
+        for number in range(1, 20)
+    ]
+    timeline = sections(lines, "")["Timeline"]
+    assert "02:10:00 | Fault" in timeline
     assert f"the main {MAX_LINKS} of" in timeline
 
 
 def test_the_summary_has_the_error_from_which_the_headline_followed():
     text = render(report_of(ROOT / "tests/data/units/back-before-the-token"))
     assert "spool failed to stop on node01" in text.partition("## Impact")[0]
-
-
-def test_a_second_cause_on_another_node_follows_the_first():
-    title = "r_ip could not start on node01: the address is in use"
-    first = NO_ROUTE._replace(claim=Claim(faulty="eth1"))
-    second = first._replace(title=title, node="node01", claim=Claim(faulty="192.168.200.50", facts=("failed-1",)))
-    text = render(build_report(nic_none(), [first, second], version=VERSION))
-    assert text.index("## Cause") < text.rindex(NO_ROUTE.title) < text.index(f"Also found: {title}.")
 
 
 def test_a_likely_cause_has_the_details_that_the_files_prove():
@@ -157,12 +160,12 @@ def test_a_symptom_that_only_restates_the_failure_is_not_given_as_the_cause():
 def test_the_trigger_is_told_without_the_account_of_the_employee():
     text = render(report_of(demo.path("outage")))
     assert "oncall" not in text
-    assert all("An administrator changed the owner of /var/lib/shop" in half for half in text.split("## Cause"))
+    assert text.count("An administrator changed the owner of /var/lib/shop") == 1
 
 
 def test_rounding_keeps_a_bound_true():
-    assert for_how_long(Bounds(170_000_000, None)) == "for at least 2 min"
-    assert for_how_long(Bounds(0, 130_000_000)) == "for at most 3 min"
+    assert for_how_long(Bounds(170_000_000, None)) == "for at least 2.8 min"
+    assert for_how_long(Bounds(0, 130_000_000)) == "for at most 2.2 min"
 
 
 def test_the_cause_opens_with_the_title(sections):
@@ -223,7 +226,10 @@ def test_the_cause_of_the_first_failure_comes_before_that_of_a_later_one(section
             result("10:04", "stop", "node02"),
         ]
     )
-    assert found["Cause"].index("wget") < found["Cause"].index("web.conf")
+    assert (
+        found["Cause"].index("wget") < found["Cause"].index("held the recovery up") < found["Cause"].index("web.conf")
+    )
+    assert "web can start on every server" in found["To prevent a repeat"]
 
 
 def test_lost_contact_is_a_fact_and_the_network_its_likely_cause():
@@ -245,7 +251,7 @@ def test_the_time_that_the_failed_monitor_took_counts_as_downtime(sections, tmp_
     )
     told = sections([STARTED, result("10:00", "monitor", "node01", "error"), *RESTARTED])
     assert "between 02:09:32 and 02:10:00" in told["Impact"]
-    assert "The check that failed took 18 s." in told["Why the recovery took this long"]
+    assert "The check that failed took 18 s." in told["Recovery"]
 
 
 def test_a_monitor_that_was_slow_when_it_succeeded_is_taken_to_be_slow(sections):
@@ -283,4 +289,4 @@ def test_a_service_that_failed_to_start_everywhere_has_no_server_left(sections):
         for node in ("node01", "node02")
     ]
     told = sections([STARTED, *failed, *starts, *bans])
-    assert "The cluster found no server to take over web." in told["What the cluster did"]
+    assert "The cluster found no server to take over web." in told["Recovery"]

@@ -125,7 +125,7 @@ def test_a_lost_node_is_named_and_one_in_standby_is_not_online():
 
 @pytest.mark.parametrize(
     ("seconds", "text"),
-    [(0.22, "0.2 s"), (4, "4 s"), (95, "95 s"), (150, "2 min"), (7200, "2 h"), (864_000, "10 days")],
+    [(0.22, "0.2 s"), (4, "4 s"), (95, "95 s"), (150, "2.5 min"), (7200, "2 h"), (864_000, "10 days")],
 )
 def test_a_length_of_time_has_a_fitting_unit(seconds, text):
     assert duration_text(seconds) == text

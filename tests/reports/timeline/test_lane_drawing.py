@@ -8,7 +8,7 @@ from reports.markdown import mermaid_gantt
 from reports.text.language import ENGLISH
 from reports.timeline import terminal_plot
 from reports.timeline.affected_lanes import is_quiet, split_off_quiet_lanes
-from reports.timeline.layout import TimelineLayout, bar_length_text, count_width, first_row, ticks
+from reports.timeline.layout import TimelineLayout, count_width, first_row, ticks
 from reports.timeline.svg import SvgWriter
 from tests.reports.timeline.timelines import bar, second
 
@@ -44,11 +44,6 @@ def chart_rows(lane):
 def test_the_axis_has_fewer_than_eight_steps_and_no_fractions_between_whole_seconds():
     assert [tick.label for tick in ticks(second(0), second(8))] == [f"02:01:0{number}" for number in (0, 2, 4, 6, 8)]
     assert [tick.label for tick in ticks(second(0), second(4))] == [f"02:01:0{number}" for number in range(5)]
-
-
-@pytest.mark.parametrize(("length", "expected"), [(0.99, "0.99 s"), (1, "1.0 s"), (9.9, "9.9 s"), (10, "10 s")])
-def test_a_longer_duration_has_fewer_digits(length, expected):
-    assert bar_length_text(second(0), second(length)) == expected
 
 
 def test_a_single_mark_needs_no_room_for_a_number():

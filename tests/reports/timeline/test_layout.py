@@ -93,9 +93,9 @@ def test_a_failure_tells_its_node_by_a_letter_unless_its_bar_does():
 
 @pytest.mark.parametrize(
     ("seconds", "text"),
-    [(0.084, "0.08 s"), (4.5, "4.5 s"), (12, "12 s"), (185, "3 min 5 s"), (7_800, "2 h 10 min"), (86_400, "1 d")],
+    [(0.084, "0.1 s"), (4.5, "4.5 s"), (12, "12 s"), (185, "3.1 min"), (7_800, "2.2 h"), (86_400, "24 h")],
 )
-def test_a_length_of_time_is_told_in_two_units_at_most(seconds, text):
+def test_the_length_of_a_bar_is_worded_like_any_duration(seconds, text):
     assert bar_length_text(BEGIN, second(seconds)) == text
 
 

@@ -1,0 +1,100 @@
+"""The first four laws of accounts (docs/incidents.md), on every stored case.  They need no labels."""
+
+import math
+from collections import Counter
+
+import pytest
+
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING
+from ha_report.facts.all_facts import facts_during, facts_of
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.model import total_length
+from ha_report.wording.times import for_how_long
+from reports.postmortem.as_markdown import render
+from tests.support.all_cases import FOLDERS, OWN, each_case
+from tests.support.known_failures import listed_in
+
+SLACK_US = CLOCK_SKEW + ROUNDING
+EXCEPTIONS = listed_in("broken_laws.txt")
+
+
+def least(bounds):
+    return bounds.earliest_us or 0
+
+
+def most(bounds):
+    return math.inf if bounds.latest_us is None else bounds.latest_us
+
+
+def order(case):
+    """There is one fault.  Triggers lie before it, all else lies after it, and no link is told twice."""
+    for entry in case.report.incidents:
+        [fault] = [link for link in entry.account if link.role is LinkRole.FAULT]
+        for link in entry.account:
+            cause, effect = (link, fault) if link.role is LinkRole.TRIGGER else (fault, link)
+            if most(effect.time) + SLACK_US < least(cause.time):
+                yield f"{effect.statement.text!r} lies before {cause.statement.text!r}"
+        told = Counter((link.time, link.statement.text) for link in entry.account)
+        yield from (f"{text!r} is told twice" for (_, text), count in told.items() if count > 1)
+
+
+def view(case):
+    """A lack of quorum held a recovery up only if no member had quorum."""
+    for entry in case.report.incidents:
+        for link in entry.account:
+            if link.role is LinkRole.OBSTACLE and link.time.time_us and "quorum" in link.statement.text:
+                time_us = link.time.time_us + SLACK_US
+                losses = facts_during(case.data, (time_us, time_us), FactKind.NO_QUORUM)
+                members = facts_during(case.data, (time_us, time_us), FactKind.MEMBER)
+                sure = {
+                    fact.node
+                    for fact in members
+                    if most(fact.begin) < time_us and (fact.lasts or time_us < least(fact.end))
+                }
+                if quorate := sure.difference(*(fact.others or sure for fact in losses)):
+                    yield f"{link.statement.text!r}, although {sorted(quorate)} had quorum"
+
+
+def figure(case):
+    """The phases fill an outage, and the state line and the postmortem have the figure of the list."""
+    report = case.report
+    for incident, entry in zip(incidents_of(case.data), report.incidents, strict=True):
+        outage = incident.main_outage
+        if outage and entry.course.phases:
+            filled = total_length(length for _, length in entry.course.phases)
+            if most(filled) + ROUNDING < least(outage.elapsed) or most(outage.elapsed) + ROUNDING < least(filled):
+                yield f"the phases of incident {entry.number} take {filled}, its outage {outage.elapsed}"
+    entry = report.told_incident
+    if entry and entry.downtimes and not entry.lasts:
+        length = for_how_long(entry.downtimes[0][1])
+        lines = [*(line.full_text for line in report.state_lines), *render(report).splitlines()]
+        for line in lines:
+            if (
+                ("Was down" in line or "was interrupted for" in line)
+                and "planned stop" not in line
+                and length not in line
+            ):
+                yield f"{line!r}, but the list has {length!r}"
+
+
+def unseen(case):
+    """The time after a trouble for which the files cannot tell whether a service ran widens its downtime."""
+    entries = {fact: entry for entry in case.report.incidents for fact in entry.facts}
+    for fact in facts_of(case.data, FactKind.UNSEEN):
+        service, entry = service_of(case.data, fact.resource), entries.get(fact.id)
+        if service and fact.follows in entries:
+            downtime = dict(entry.downtimes).get(service.name) if entry else None
+            if downtime is None or most(downtime) + ROUNDING < (math.inf if fact.lasts else least(fact.length)):
+                yield f"{fact.resource} was unseen for {fact.length}, but down for {downtime}"
+
+
+@each_case(dict.fromkeys([*OWN, *FOLDERS]))
+def test_the_laws_hold(case):
+    laws = (order, view, figure, unseen) if case.data else ()
+    broken = {law.__name__: breaches for law in laws if (breaches := list(law(case)))}
+    assert broken.keys() == {law.__name__ for law in laws if f"{law.__name__} {case.name}" in EXCEPTIONS}, broken
+    if broken:
+        pytest.xfail("see tests/data/broken_laws.txt")
