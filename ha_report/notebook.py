@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
-from functools import cached_property
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
 from html import escape
 from os import PathLike
 from pathlib import Path
@@ -16,6 +16,8 @@ from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import Change
 from ha_report.cluster.cluster_data import ClusterData, with_original_lines
 from ha_report.cluster.model.core import FailedOperation, InputFile
+from ha_report.cluster.model.metrics import MEASURES, Metric
+from ha_report.cluster.nodes.metric_series import all_metrics
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.content.incident_list.entries import incident_entries
 from ha_report.diagnosis.engine import findings_of
@@ -42,6 +44,7 @@ _INCIDENT_COLUMNS = (
     "number begin end lasts service least_seconds most_seconds response title finding"
     " services phases longest_phase reasons fence_race ended_by facts account"
 ).split()
+_METRIC_COLUMNS = "node measure device from to value unit file line".split()
 _TIME_BOUNDS = ("begin_earliest", "begin_latest", "end_earliest", "end_latest")
 _FACT_COLUMNS = [
     "id",
@@ -144,6 +147,15 @@ class Loaded:
         return _with_time_columns(pd.DataFrame(rows, columns=_CHANGE_COLUMNS), "time", "since")
 
     @cached_property
+    def metrics(self) -> pd.DataFrame:
+        """One row for each measure of a node over an interval, from sar and the recorder, in order of time."""
+        rows = pd.DataFrame(all_metrics(self.incident), columns=list(Metric._fields))
+        rows["unit"] = rows["measure"].map({name: measure.unit for name, measure in MEASURES.items()})
+        for name, column in (("from", "begin_us"), ("to", "end_us")):
+            rows[name] = pd.to_datetime(rows[column].astype("int64"), unit="us", utc=True)
+        return _with_time_columns(rows[_METRIC_COLUMNS].astype({"value": float, "line": int}), "from", "to")
+
+    @cached_property
     def inputs(self) -> pd.DataFrame:
         """One row for each input file, with its format and result; `undecoded_count` is the number of lines not understood."""
         frame = _frame(InputFile, map(_as_dict, self.incident.inputs)).drop(
@@ -198,6 +210,7 @@ def load(
         entries = Mask(data)(in_original_lines(incident_entries(data, findings), data.line_maps))
         mask = Mask(data)
         changes, facts = _masked_changes(data, mask), _masked_facts(data, mask)
+        _keep_metric_texts(data)
         return Loaded(
             incident=with_original_lines(data),
             conclusions=conclusions,
@@ -206,6 +219,12 @@ def load(
             fact_rows=facts,
             incident_rows=entries,
         )
+
+
+def _keep_metric_texts(data: ClusterData) -> None:
+    """Read the files with measures while their archives are open, so that they can be parsed later."""
+    for name, file in data.metric_files.items():
+        data.metric_files[name] = file._replace(text=partial(str, file.text()))
 
 
 def _masked_changes(data: ClusterData, mask: Mask) -> tuple[Change, ...]:

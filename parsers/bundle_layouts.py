@@ -111,7 +111,7 @@ _SOS_PATHS: Rows = (
     (r"sos_commands/systemd/journalctl_--list-boots", "system-boots"),
     (r"sos_commands/(?:selinux/sestatus|apparmor/apparmor_status)", "system-security"),
     (r"var/log/audit/audit\.log(?:\.1)?|sos_commands/(?:auditd|selinux)/ausearch_.*", "system-denials"),
-    (r"(?:sos_commands/sar|var/log/(?:sa|sysstat))/sar\d+", "system-sar"),
+    (r"(?:sos_commands/sar|var/log/(?:sa|sysstat))/sar\d+(?:\.(?:gz|bz2|xz|zst))?", "system-sar"),
     (rf"sos_commands/systemd/systemctl_list-timers_--all|var/log/cron(?:\.log)?{_ROTATION_SUFFIX}", "system-jobs"),
     (rf"(?!.*-available/)(?:etc/(?:{_SERVICE_CONFIG_NAMES})|var/lib/pgsql)(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
     (r"sos_commands/(?:logs/journalctl_--no-pager.*|kernel/dmesg)", LOG),
@@ -141,7 +141,7 @@ _SUPPORTCONFIG_PATHS: Rows = (
     (r"(?:crash|dns|email|samba|security-(?:apparmor|audit|selinux))\.txt", SECTIONS),
     (r"etc\.txt", UNITS),  # contains the units' drop-ins
     (r"pam\.txt", "system-passwd"),
-    (r"sar/sar\d+", "system-sar"),
+    (r"sar/sar\d+(?:\.(?:gz|bz2|xz|zst))?", "system-sar"),
     (r"(?:messages(?:-\d+)?|boot)\.txt", LOG),
     (r"(?:ha|drbd|haproxy|web|plugin-.*(?:ha|sap|pacemaker).*)\.txt", BY_CONTENT),
     (rf"(?:{_OTHER_TOPICS}|plugin-.*)\.txt|summary\.xml|(?:docker|podman|sar)/.*", UNRELATED),

@@ -18,7 +18,7 @@ from ha_report.placement.cluster_model import ClusterModel
 from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
 from parsers.configuration import cib_tree
 from parsers.logs.log_file import EXAMPLE_LENGTH, MAX_EXAMPLES
-from parsers.readers_by_format import FORMATS_WITH_TIMES, READERS, SYSTEM_READERS, pasted_outputs, reader_of
+from parsers.readers_by_format import FORMATS_WITH_TIMES, READERS, SAR, SYSTEM_READERS, pasted_outputs, reader_of
 from parsers.recognise import CLUSTER_CONF, HEAD_BYTES, HEADING, has_sections, text_format, xml_format
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
@@ -60,6 +60,8 @@ def read_document(
     document, time = ParsedDocument(), NodeTime(zone, collected_us)
     if known_format == CLUSTER_STOPPED:
         return document  # whether text or truncated XML
+    if known_format == SAR:
+        return document  # see parsers/metric_files.py
     if known_format in XML_FORMATS:
         _read_xml(data, known_format, file, zone, document)
         return document

@@ -37,7 +37,7 @@ from parsers.logs.parallel import Log, OnRead, Sift, ignore_progress, read_logs
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import LogHead, logs_outside, remove_overlap, remove_quoted
 from parsers.logs.window import LogSection, ReadWindow, find_section
-from parsers.readers_by_format import pasted_outputs
+from parsers.readers_by_format import METRIC_READERS, pasted_outputs
 from parsers.recognise import has_sections
 from parsers.source_files import files_of
 from parsers.system import sudo_lines
@@ -221,6 +221,10 @@ def _add_content(dated: DatedFile, duplicates: set[Source], collected_us: int, r
         _add_log(file, file.log, dated.log, dated.events, readings)
     if file.is_gathered:
         readings.gathered.add(file.found.name)
+    if file.input.format in METRIC_READERS:
+        from parsers.metric_files import metric_file  # noqa: PLC0415 - many bundles have none
+
+        readings.metric_files[file.found.name] = metric_file(file, dated.zone)
     _add_document(file, dated.document_zone, collected_us, readings)
     local = instant(file.input.last_time_us or file.modified_us()).astimezone(dated.zone)
     readings.offsets[local.utcoffset() or timedelta(0)] += 1 + file.input.events

@@ -10,6 +10,7 @@ from parsers.bundle_layouts import UNITS
 from parsers.recognise import TEXT_SIGNATURES, formats_in
 
 PACKAGE_LOG = "system-package-log"
+SAR = "system-sar"
 TITLE = b"# ha-report: "  # followed by the format's name, in the first line of our collector's files
 READERS = {row.format: row.reader for row in TEXT_SIGNATURES}
 # Formats of operating system files.  Most are identified by the bundle layout or their TITLE, not by their content.
@@ -40,11 +41,11 @@ SYSTEM_READERS = {
     "system-denials": "system.security.denials",
     # These have no reader, and make no events, whatever their lines say.
     "system-vendor-traces": "",
-    **dict.fromkeys(("system-bonds", "system-sar", "system-culprits", "system-jobs", "system-last-starts"), ""),
+    **dict.fromkeys(("system-bonds", SAR, "system-culprits", "system-jobs", "system-last-starts"), ""),
 }
 # Formats with samples of measures; see ha_report/cluster/model/metrics.py.
 METRIC_READERS = {
-    "system-sar": "system.sar.metrics",
+    SAR: "system.sar.metrics",
 }
 # The readers of these also take the node's time.
 FORMATS_WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")
@@ -59,6 +60,8 @@ _FIRST_LINE = lazy_compile(
     rf"|Start-Date: \d{{4}}-|{_TIME}\S* (?:INFO --- logging initialized|SUBDEBUG (?:Installed|Upgraded?|Erase): )"
     rf"|[A-Z][a-z]{{2}} \d\d \d\d:\d\d:\d\d (?:Installed|Updated|Erased): \S+$|{_TIME}\|(?:command|install|remove|radd|patch) *\|"
 )
+# iostat and pidstat have the same banner, but other lines below it.
+_SAR_BEGINNING = lazy_compile(r"Linux \S+ \(\S+\)\s+\d.*\n\s*\d\d[:.時时]\d\d[:.分]\d\d(?!.* PID )")
 
 
 def reader_of(text_format: str) -> Callable[..., Any]:
@@ -70,6 +73,8 @@ def reader_of(text_format: str) -> Callable[..., Any]:
 
 def system_format(head: str) -> str | None:
     """Return the operating system format that a text's first line indicates, if any."""
+    if head.startswith("Linux ") and _SAR_BEGINNING.match(head[:500]):
+        return SAR
     match = _FIRST_LINE.match(head[:500].lstrip().partition("\n")[0].rstrip())
     name = None
     if match:

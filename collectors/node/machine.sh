@@ -143,11 +143,11 @@ denials_in_window() {
 
 # ---- load
 
-# Prints what sysstat recorded of processors, load, memory, swapping, disks and the network, for each day of the window.
-# The first sample is not printed, so sar begins a quarter of an hour earlier.
+# Prints what sysstat recorded of pressure, processors, load, memory, swapping, disks and the network, day by day.
+# It begins three hours before the window, to show what is usual.
 sar_reports() {
     local sar_time sar_last
-    sar_time=$((from - 900))
+    sar_time=$((from - 10800))
     [ $sar_time -ge $((to - max_sar_days * 86400)) ] || sar_time=$((to - max_sar_days * 86400))
     sar_last=$(date -d "@$to" '+%Y%m%d %H:%M:%S')
     while [ $sar_time -le "$to" ]; do
@@ -166,6 +166,8 @@ sar_of_day() {
     for sar_file in "/var/log/sa/sa$1" "/var/log/sysstat/sa$1" "/var/log/sa/sa${1#??????}" "/var/log/sysstat/sa${1#??????}"; do
         [ -f "$sar_file" ] || continue
         [ "$(stat -c %Y -- "$sar_file")" -ge "$sar_time" ] || continue
+        # A call of its own, as older versions of sar refuse the keyword.
+        show_file "$sar_file" env S_TIME_FORMAT=ISO sar -q PSI -s "$2" -e "$3" -f /proc/self/fd/0 2>/dev/null | head -c 1048576
         show_file "$sar_file" env S_TIME_FORMAT=ISO sar -u -q -r -W -b -d -p -n DEV,EDEV -s "$2" -e "$3" -f /proc/self/fd/0 |
             head -c 1048576
         return

@@ -70,6 +70,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         is_harmless=readings.is_harmless,
         gathered=frozenset(readings.gathered),
         counters=readings.counters,
+        metric_files=readings.metric_files,
         cibs=readings.cibs,
         secret_sources=readings.secret_sources,
         line_maps=readings.line_maps,

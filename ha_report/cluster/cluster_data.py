@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import timedelta, timezone
 from functools import cached_property, wraps
@@ -37,6 +37,7 @@ if TYPE_CHECKING:
         StackFacts,
         VersionFacts,
     )
+    from ha_report.cluster.model.metrics import Metric
     from ha_report.cluster.model.node_system import SystemFacts
 
 # Returns the number of log lines before each of the sorted times; empty if the log can no longer be read.
@@ -82,6 +83,15 @@ class FileFacts(NamedTuple):
     facts: NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
 
 
+class MetricFile(NamedTuple):
+    """A file with measures of a node, which is read and parsed on demand."""
+
+    text: Callable[[], str]
+    parse: Callable[[str, Window], Iterable[Metric]]
+    period: Window  # no sample lies outside
+    reach_us: int  # how far to look back for what is usual
+
+
 class SecretSource(NamedTuple):
     """A file in which a secret may be labelled."""
 
@@ -108,6 +118,7 @@ class Readings:
     line_offsets: dict[str, LineOffsets] = field(default_factory=dict)  # known offsets of lines in the inputs
     counters: dict[str, LineCounter] = field(default_factory=dict)  # line counters of the uncompressed logs
     cibs: dict[str, CibReader] = field(default_factory=dict)  # a reader for each file that contains a CIB
+    metric_files: dict[str, MetricFile] = field(default_factory=dict)
     fields_of: Callable[[str], LineFields] = LineFields  # splits a line as the reader of logs does
     is_harmless: Callable[[str], bool] = _knows_no_message  # whether healthy clusters log an error, too
     notes: list[str] = field(default_factory=list)
@@ -149,6 +160,7 @@ class ClusterData:
     is_harmless: Callable[[str], bool] = _knows_no_message  # whether healthy clusters log an error, too
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of plain logs, by the names of `inputs`
     cibs: dict[str, CibReader] = field(default_factory=dict)  # by the names of `inputs`
+    metric_files: dict[str, MetricFile] = field(default_factory=dict)  # by the names of `inputs`
     secret_sources: list[SecretSource] = field(default_factory=list)
     # Maps line numbers to those of the original files, which outputs show.
     line_maps: dict[str, LineMap] = field(default_factory=dict)

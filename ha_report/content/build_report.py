@@ -74,6 +74,10 @@ def build_report(
         Placement(run.resource, run.node, run.role, run.begin, run.end) for run in runs_in_window(data)
     )
     report.downtime, report.facts = tuple(downtimes_in_window(data)), facts_in_window(data)
+    if data.metric_files:
+        from ha_report.content.timeline.metric_charts import metric_charts  # noqa: PLC0415 - many bundles have none
+
+        report.charts = metric_charts(data, shown)
     if has_hana(data):
         from ha_report.content.hana_periods import hana_periods  # noqa: PLC0415 - only for HANA
 

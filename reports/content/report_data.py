@@ -223,6 +223,7 @@ class Report(Summary):
     quoted_rows: tuple[EventRow, ...] = ()  # quoted lines and changes; their numbers follow those of the events
     facts: tuple[WordedFact, ...] = ()
     placement: tuple[Placement, ...] = ()
+    charts: tuple["NodeCharts", ...] = ()
     hana_periods: tuple[HanaPeriod, ...] = ()
     downtime: tuple[Downtime, ...] = ()
     settings: tuple[ConfigurationRow, ...] = ()

@@ -49,7 +49,7 @@ from reports.timeline.svg import SvgWriter
 STYLES = (
     "page.css", "answer.css", "incidents.css", "cards.css", "cluster.css", "tables.css", "logs.css", "files.css", "keys.css",
     "story.css", "evidence.css", "timeline_marks.css",
-    "timeline_density.css", "timeline_bars.css", "timeline_lanes.css", "timeline_details.css", "timeline_moment.css", "why.css", "sections.css", "print.css", "paper.css",
+    "timeline_density.css", "timeline_bars.css", "timeline_lanes.css", "timeline_details.css", "timeline_moment.css", "metrics.css", "why.css", "sections.css", "print.css", "paper.css",
 )  # fmt: skip
 # In this order: the first one makes `haReport`, which holds what the scripts share.
 SCRIPTS = (

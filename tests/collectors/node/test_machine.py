@@ -97,5 +97,6 @@ def test_sar_prints_the_samples_of_the_window_but_no_file_of_an_earlier_month(no
     subprocess.run([SADC, "-S", "DISK", "1", "2", day], check=True, env={"TZ": "UTC"})
     said = node.sh("sar_reports")
     assert all(column in said for column in ("%iowait", "ldavg-1", "kbmemfree", "await", "rxerr/s"))
+    assert ("%sio" in said) == Path("/proc/pressure/io").exists()
     os.utime(day, (time.time() - 28 * 86400,) * 2)
     assert node.sh("sar_reports") == ""

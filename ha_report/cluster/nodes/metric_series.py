@@ -1,0 +1,63 @@
+"""Looks up the measures of the nodes, and parses only the files and periods that are asked for."""
+
+from collections.abc import Iterable, Iterator
+from functools import cache
+
+from ha_report.cluster.canonical_names import aliases_among
+from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.metrics import Metric
+
+_STEPS_IN_REACH = 3  # times within one step share their samples
+
+
+def all_metrics(data: ClusterData) -> list[Metric]:
+    """Return the samples of all nodes in the requested window, in order of time."""
+    return _in_order(sample for file in _nodes_of_files(data) for sample in _samples(data, file, data.asked))
+
+
+def series_around(data: ClusterData, node: str, time_us: int) -> Iterator[list[Metric]]:
+    """Yield the samples of a node around a time, for each measure and device; those of the finest source first."""
+    for reach_us in sorted({file.reach_us for file in data.metric_files.values()}):
+        step_us = reach_us // _STEPS_IN_REACH
+        rounded_us = time_us - time_us % step_us
+        yield from _series(data, node, reach_us, Window(rounded_us - reach_us, rounded_us + 2 * step_us))
+
+
+@per_cluster
+def _series(data: ClusterData, node: str, reach_us: int, window: Window) -> list[list[Metric]]:
+    files = (
+        file
+        for file, owner in _nodes_of_files(data).items()
+        if owner in (node, None)
+        and data.metric_files[file].reach_us == reach_us
+        and data.metric_files[file].period.meets(window.begin_us or 0, window.end_us or 0)
+    )
+    samples = _in_order(sample for file in files for sample in _samples(data, file, window) if sample.node == node)
+    return list(grouped(samples, lambda sample: (sample.measure, sample.device)).values())
+
+
+@per_cluster
+def _nodes_of_files(data: ClusterData) -> dict[str, str | None]:
+    return {entry.path: entry.node for entry in data.inputs if entry.path in data.metric_files}
+
+
+def _samples(data: ClusterData, file: str, window: Window) -> Iterator[Metric]:
+    """Yield the samples of a file.  The node of its folder counts for more than a host name in its text."""
+    nodes = {node.name for node in data.nodes} | {entry.node for entry in data.inputs if entry.node}
+
+    @cache
+    def node_of(host: str | None) -> str | None:
+        return _nodes_of_files(data)[file] or (host and aliases_among([host], nodes).get(host, host))
+
+    source = data.metric_files[file]
+    for sample in source.parse(source.text(), window):
+        node = node_of(sample.node)
+        if window.meets(sample.begin_us, sample.end_us) and node not in data.other_hosts:
+            yield sample if node == sample.node else sample._replace(node=node)
+
+
+def _in_order(samples: Iterable[Metric]) -> list[Metric]:
+    """Sort samples by time, and keep each once: a sosreport can have a day in two places."""
+    distinct = {(each.node, each.measure, each.device, each.begin_us, each.end_us): each for each in samples}
+    return sorted(distinct.values(), key=lambda sample: sample.end_us)

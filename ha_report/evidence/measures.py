@@ -1,0 +1,124 @@
+"""Finds the measures of a node that were far from its usual around a timeout or its loss."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.model.metrics import MEASURES, Metric
+from ha_report.cluster.nodes.metric_series import series_around
+from ha_report.results.trouble_evidence import Clue
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
+from ha_report.wording.measures import measure_name, value_text
+from ha_report.wording.times import duration_text, time_formatter
+
+_MIN_USUAL_SAMPLES = 4
+_FAR_FACTOR = 3
+_FAR_PERCENTAGE_POINTS = 30  # a share that is usually a half cannot triple
+_COARSE_INTERVAL = 30 * SECOND  # can hide a stall that costs a node its membership
+_MAX_CLUES = 4
+
+
+class Comparison(NamedTuple):
+    """One measure during a period, beside its usual value."""
+
+    series: Sequence[Metric]
+    during: Sequence[Metric]
+    peak: Metric
+    usual: float | None  # the median of the other samples; None if they are too few
+
+    @property
+    def weight(self) -> float:
+        """The peak as a multiple of the lowest value that matters."""
+        return self.peak.value / MEASURES[self.peak.measure].notable
+
+    @property
+    def is_unusual(self) -> bool:
+        """Whether the peak is high enough to matter, and far above the usual value."""
+        if self.usual is None or self.weight < 1:
+            return False
+        if MEASURES[self.peak.measure].unit == "%" and self.peak.value >= self.usual + _FAR_PERCENTAGE_POINTS:
+            return True
+        return self.peak.value >= self.usual * _FAR_FACTOR
+
+
+def is_stall(trouble: Trouble) -> bool:
+    """Say whether a trouble is of a kind that a node under strain can have."""
+    return trouble.timed_out or trouble.kind is TroubleKind.LOST_NODE
+
+
+@per_cluster
+def comparisons(data: ClusterData, node: str, period: TimeRange) -> list[Comparison]:
+    """Compare each measure, on the device that fared worst; the unusual ones come first, the highest first."""
+    compared = filter(None, (_compare(series, period) for series in series_around(data, node, period.end_us)))
+    by_measure: dict[str, Comparison] = {}
+    for comparison in sorted(compared, key=lambda each: (not each.is_unusual, -each.weight)):
+        by_measure.setdefault(comparison.peak.measure, comparison)
+    return list(by_measure.values())
+
+
+def _compare(series: Sequence[Metric], period: TimeRange) -> Comparison | None:
+    before = [sample for sample in series if sample.end_us < period.begin_us]
+    after = [sample for sample in series if sample.begin_us >= period.end_us]
+    during = [sample for sample in series if sample.end_us >= period.begin_us and sample.begin_us < period.end_us]
+    if not during and before and period.begin_us - before[-1].end_us <= _length_us(before[-1]):
+        during = [before.pop()]  # a node that is reset never completes its last interval
+    if not during:
+        return None
+    # What followed is usual only for want of better: the services may have moved away.
+    others = before if len(before) >= _MIN_USUAL_SAMPLES else before + after
+    values = sorted(sample.value for sample in others)
+    usual = values[len(values) // 2] if len(values) >= _MIN_USUAL_SAMPLES else None
+    return Comparison(series, during, max(during, key=lambda sample: sample.value), usual)
+
+
+def _length_us(sample: Metric) -> int:
+    return sample.end_us - sample.begin_us
+
+
+def measure_clues(data: ClusterData, trouble: Trouble, first_rank: int = 0) -> tuple[Clue, ...]:
+    """Return a clue for each unusual measure; without any, one on how little coarse samples prove."""
+    if not (trouble.node and trouble.period and is_stall(trouble)):
+        return ()
+    compared = [each for each in comparisons(data, trouble.node, trouble.period) if each.usual is not None]
+    if unusual := [comparison for comparison in compared if comparison.is_unusual]:
+        return tuple(
+            Clue(_unusual_sentence(data, each.peak, each.usual or 0), _proof(data, each.peak), rank=rank)
+            for rank, each in enumerate(unusual[:_MAX_CLUES], first_rank)
+        )
+    if compared and all(_length_us(comparison.peak) >= _COARSE_INTERVAL for comparison in compared):
+        during = compared[0].during
+        return (Clue(_usual_sentence(data, during), _proof(data, during[0]), rank=first_rank, is_minor=True),)
+    return ()
+
+
+def _proof(data: ClusterData, sample: Metric) -> tuple[Evidence, ...]:
+    return (data.quotes.evidence(Source(sample.file, sample.line)),)
+
+
+def _unusual_sentence(data: ClusterData, peak: Metric, usual: float) -> str:
+    clock = time_formatter(data)
+    words = {
+        "node": peak.node,
+        "measure": measure_name(peak),
+        "value": value_text(peak.measure, peak.value),
+        "usual": value_text(peak.measure, usual),
+        "end": clock(peak.end_us),
+    }
+    if not MEASURES[peak.measure].is_mean:
+        return Phrase("{node}'s {measure} was {value} at {end} (usually {usual}).", **words)
+    words["begin"] = clock(peak.begin_us)
+    return Phrase("{node}'s {measure} averaged {value} from {begin} to {end} (usually {usual}).", **words)
+
+
+def _usual_sentence(data: ClusterData, during: Sequence[Metric]) -> str:
+    clock = time_formatter(data)
+    return Phrase(
+        "{node} recorded no unusual strain from {begin} to {end}, but averages over {interval} can hide a short stall.",
+        node=during[0].node,
+        begin=clock(during[0].begin_us),
+        end=clock(during[-1].end_us),
+        interval=duration_text(_length_us(during[0]) / SECOND),
+    )

@@ -1,0 +1,38 @@
+"""Prepares the files with measures to be parsed on demand: of a month of sar, a report needs a few hours."""
+
+from collections.abc import Iterable
+from datetime import tzinfo
+from functools import partial
+from importlib import import_module
+from pathlib import Path
+
+from ha_report.cluster.cluster_data import ALL_TIMES, MetricFile, Window
+from ha_report.cluster.model.metrics import Metric
+from ha_report.times import SECOND
+from parsers.documents import MAX_DOCUMENT_BYTES
+from parsers.file_kinds import BundleFile
+from parsers.readers_by_format import METRIC_READERS, SAR
+from parsers.system.sar import period_of_daily_file
+from parsers.text.file_head import read_beginning
+
+_SAR_REACH = 3 * 3600 * SECOND  # usually a sample every ten minutes
+_RECORDER_REACH = 20 * 60 * SECOND  # a sample every two seconds
+
+
+def metric_file(file: BundleFile, zone: tzinfo) -> MetricFile:
+    """Return the means to read a file whose format is one of METRIC_READERS."""
+    name, text_format = file.input.path, file.input.format or ""
+    text, parse = partial(_text_of, file.found.path), partial(_parse, text_format, name, zone)
+    if text_format == SAR:
+        return MetricFile(text, parse, period_of_daily_file(file.head, name, zone), _SAR_REACH)
+    return MetricFile(text, parse, ALL_TIMES, _RECORDER_REACH)
+
+
+def _text_of(path: Path) -> str:
+    return read_beginning(path, MAX_DOCUMENT_BYTES)[0].decode("utf-8", "replace")
+
+
+def _parse(text_format: str, file: str, zone: tzinfo, text: str, window: Window) -> Iterable[Metric]:
+    module, _, function = METRIC_READERS[text_format].rpartition(".")
+    samples: Iterable[Metric] = getattr(import_module(f"parsers.{module}"), function)(text, file, zone, window)
+    return samples
