@@ -62,6 +62,11 @@ def discover(access: ssh.Access, node: str | None, on_wait: Callable[[str], None
     return _parse_cluster(texts, conversation.greeting.node)
 
 
+def nodes_of_cib(cib: str, asked: str) -> ClusterNodes:
+    """Return the nodes of a CIB that the node `asked` has sent."""
+    return _parse_cluster(dict.fromkeys([*READERS, "booth.conf"], "") | {"cib.xml": cib}, asked)
+
+
 def _parse_cluster(texts: dict[str, str], asked: str) -> ClusterNodes:
     node_lists = ((name, unique(reader(texts[name]))) for name, reader in READERS.items())
     listed_in, nodes = next(((name, nodes) for name, nodes in node_lists if nodes), (None, ()))

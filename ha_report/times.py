@@ -2,6 +2,7 @@
 
     14:00   2pm   "2007/9/5 12:30"   "09sep07 2:00"   1:00      a time in the user's zone
     2d   75H   10M   1m   1Y                                    days, hours, Minutes, months or Years ago
+    30min                                                       the same as 30M
     2026-11-23T01:23:20+09:00   @1795410056   now               ISO 8601, seconds since 1970, now
 
 Source: hb_report(8) and crm(8), "report".
@@ -21,7 +22,7 @@ if TYPE_CHECKING:
     from typing_extensions import Self
 
 # Not compiled here, since only --from and --to need them.
-_AGO = r"-?(?P<number>\d+)\s*(?P<unit>[YymdHhMS])"
+_AGO = r"-?(?P<number>\d+)\s*(?P<unit>min|[YymdHhMS])"
 _TIME_OF_DAY = r"(?i)\d{1,2}(?::\d\d){1,2}(?:\.\d+)?\s*(?:[ap]\.?m\.?)?|\d{1,2}\s*[ap]\.?m\.?"
 _AMBIGUOUS_DATE = r"(?<!\d)(?P<one>\d{1,2})[/.-](?P<other>\d{1,2})[/.-](?:\d{4}|\d\d)(?!\d)"
 _UNITS = {
@@ -32,6 +33,7 @@ _UNITS = {
     "H": "hours",
     "h": "hours",
     "M": "minutes",
+    "min": "minutes",
     "S": "seconds",
 }
 MONTHS = 12
@@ -65,7 +67,7 @@ def _time_ago(now: datetime, number: int, unit: str, text: str) -> datetime:
     from dateutil.relativedelta import relativedelta  # noqa: PLC0415 - only for --from and --to
 
     try:
-        if unit in "HhMS":
+        if _UNITS[unit] in ("hours", "minutes", "seconds"):
             return (now.astimezone(timezone.utc) - timedelta(**{_UNITS[unit]: number})).astimezone(now.tzinfo)
         return now - relativedelta(**{_UNITS[unit]: number})  # type: ignore[arg-type]
     except (OverflowError, ValueError) as error:

@@ -23,7 +23,7 @@ from parsers import bundle_layouts
 from parsers.logs.collector_noise import command_output_lines
 from parsers.logs.convert_to_utc import DateClues
 from parsers.logs.parsed_log import ParsedLog
-from parsers.readers_by_format import SYSTEM_READERS, TITLE, system_format
+from parsers.readers_by_format import SAR, SYSTEM_READERS, TITLE, system_format
 from parsers.recognise import (
     CLUSTER_CONF,
     MANIFEST,
@@ -114,7 +114,8 @@ class BundleFile:
         """Return whether it is a text or possibly a key, even one that the diagnosis has no use for."""
         if self.input.skipped == BINARY:
             return self.found.path.stat().st_size <= _MAX_KEY_BYTES
-        return bool(self.head)
+        # The daily reports of sysstat hold only numbers and the names of devices, and are many megabytes long.
+        return bool(self.head) and self.found.kind != SAR
 
     def secret_source(self, jobs: int) -> SecretSource:
         """Return what is needed to learn its secrets."""

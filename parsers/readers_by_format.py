@@ -62,6 +62,8 @@ _FIRST_LINE = lazy_compile(
 )
 # iostat and pidstat have the same banner, but other lines below it.
 _SAR_BEGINNING = lazy_compile(r"Linux \S+ \(\S+\)\s+\d.*\n\s*\d\d[:.時时]\d\d[:.分]\d\d(?!.* PID )")
+# A paste that goes on with a log is read as a log.
+_NOT_SAR = lazy_compile(r"\n(?!\s|\x1b|Linux |\d\d[:.時时]\d\d|\S+\s?:\s).*\n")
 
 
 def reader_of(text_format: str) -> Callable[..., Any]:
@@ -73,7 +75,7 @@ def reader_of(text_format: str) -> Callable[..., Any]:
 
 def system_format(head: str) -> str | None:
     """Return the operating system format that a text's first line indicates, if any."""
-    if head.startswith("Linux ") and _SAR_BEGINNING.match(head[:500]):
+    if head.startswith("Linux ") and _SAR_BEGINNING.match(head[:500]) and not _NOT_SAR.search(head):
         return SAR
     match = _FIRST_LINE.match(head[:500].lstrip().partition("\n")[0].rstrip())
     name = None

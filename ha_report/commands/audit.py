@@ -32,7 +32,7 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("sources", nargs=-1, metavar="[SOURCE]...")
+@click.argument("sources", type=options.ANY_PATH, nargs=-1, metavar="[SOURCE]...")
 @options.form
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="PAGE",
               help="Also write an HTML page; in a directory, it is audit.html.")  # fmt: skip
@@ -45,7 +45,9 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
 @click.option("--try-fencing", is_flag=True,
               help="Without SOURCE: ask each fence device for the power state of its nodes. No node is fenced.")  # fmt: skip
 @click.option("-u", "--user", metavar="USER", help="Without SOURCE: log in to the other nodes as USER.")
-@click.option("-F", "--ssh-config", metavar="FILE", help="Without SOURCE: configuration file for ssh.")
+@click.option(
+    "-F", "--ssh-config", type=options.ANY_PATH, metavar="FILE", help="Without SOURCE: configuration file for ssh."
+)
 @click.option("--sudo", is_flag=True, help="Without SOURCE: become root on the nodes with sudo.")
 @options.timezone(options.FROM_FILES)
 @options.cluster

@@ -55,11 +55,16 @@ def collect(**options: Any) -> None:
     _collect(CollectOptions(**options))
 
 
+def parse_options(arguments: list[str]) -> CollectOptions:
+    """Return the options of a command line of `collect`, for another command that gathers."""
+    with collect.make_context("collect", arguments, parent=click.get_current_context(silent=True)) as context:
+        return CollectOptions(**{name: context.params[name] for name in CollectOptions._fields})
+
+
 def gather_quickly(dest: Path, arguments: list[str]) -> Manifest:
     """Gather the state and the last hour of all nodes into a directory, without a report; `arguments` are further options."""
     quick_arguments = ["--from", "1H", "--quick", "--no-compress", "--no-report", "--quiet", *arguments, str(dest)]
-    with collect.make_context("collect", quick_arguments) as context:
-        options = CollectOptions(**{name: context.params[name] for name in CollectOptions._fields})
+    options = parse_options(quick_arguments)
     with _ssh_access(options) as access:
         return _gather(options, fresh_job(options, access), access)
 

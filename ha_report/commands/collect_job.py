@@ -62,8 +62,8 @@ class CollectJob:
         )
 
 
-def fresh_job(options: CollectOptions, access: Access) -> CollectJob:
-    """Return the job of a new bundle."""
+def fresh_job(options: CollectOptions, access: Access, known: cluster_members.ClusterNodes | None = None) -> CollectJob:
+    """Return the job of a new bundle; if the nodes are `known`, none is asked for them."""
     now = datetime.now(timezone.utc).astimezone()
     begin, end = _parse_window(options, now)
     if options.anonymize and not options.sanitize:
@@ -78,7 +78,7 @@ def fresh_job(options: CollectOptions, access: Access) -> CollectJob:
         )
     archive = destination.archive_of(dest, options.archive) if options.archive else None
     destination.check(dest, archive, force=options.force)
-    cluster, local_node = _choose_nodes(options, access)
+    cluster, local_node = _choose_nodes(options, access, known)
     asked = {
         "ha_logs": list(options.ha_logs), "extra_logs": list(options.extra_logs), "quick": options.quick,
         "log_limit": options.log_limit, "secrets": list(options.secrets), "sanitize": options.sanitize,
@@ -139,7 +139,9 @@ def _parse_window(options: CollectOptions, now: datetime) -> tuple[datetime, dat
     return begin, min(end, now.astimezone(end.tzinfo))
 
 
-def _choose_nodes(options: CollectOptions, access: Access) -> tuple[cluster_members.ClusterNodes, str | None]:
+def _choose_nodes(
+    options: CollectOptions, access: Access, known: cluster_members.ClusterNodes | None
+) -> tuple[cluster_members.ClusterNodes, str | None]:
     """Return the nodes to gather from, and which of them is this machine."""
     local_node = this_node()
     if options.single:
@@ -152,7 +154,7 @@ def _choose_nodes(options: CollectOptions, access: Access) -> tuple[cluster_memb
         return cluster_members.ClusterNodes(named_nodes, None, local_node), named_local_node
     queried_node, begin = options.from_node or local_node, time.monotonic()
     display = ProgressDisplay([queried_node], terminal=False, quiet=options.quiet, verbose=0)
-    cluster = cluster_members.discover(
+    cluster = known or cluster_members.discover(
         access,
         options.from_node,
         lambda what: display.update(NodeProgress(queried_node, "", 0, time.monotonic() - begin, waits_for=what)),

@@ -10,7 +10,7 @@ from collectors.node import collected_items
 from collectors.node.machine_items import SERVICE_CONFIG
 from collectors.node.program import ITEM_TIMEOUT_S
 from collectors.node.ssh import IDLE_TIMEOUT_FACTOR
-from ha_report.commands.options import combined, language, logs, quiet, timezone
+from ha_report.commands.options import ANY_PATH, combined, language, logs, note_months, quiet, timezone
 
 WAIT_S = 60
 
@@ -86,9 +86,9 @@ def list_items(context: click.Context, _: click.Parameter, wanted: bool) -> None
 
 options = combined(
     click.argument("dest", required=False, type=click.Path(path_type=Path)),
-    click.option("-f", "--from", "begin", default="12H", show_default=True, metavar="TIME",
-                 help='Start of the window: 14:00, 2pm, "2007/9/5 12:30", 2d, 75H or 10M ago, ISO 8601.'),
-    click.option("-t", "--to", "end", default="now", show_default=True, metavar="TIME", help="End of the window."),
+    click.option("-f", "--from", "--since", "begin", callback=note_months, default="12H", show_default=True, metavar="TIME",
+                 help='Start of the window: 14:00, 2pm, "2007/9/5 12:30", 2d, 75H or 10min ago, ISO 8601.'),
+    click.option("-t", "--to", "--until", "end", callback=note_months, default="now", show_default=True, metavar="TIME", help="End of the window."),
     timezone("yours"),
     click.option("-n", "--nodes", "nodes", multiple=True, metavar='"NODE ..."',
                  help="Gather from these nodes; can be repeated. [default: all nodes of the cluster]"),
@@ -97,7 +97,7 @@ options = combined(
     click.option("--cluster", metavar="NAME", help="Name of the cluster in the bundle. [default: as configured]"),
     click.option("-u", "--user", metavar="USER", help="Log in to the nodes as USER."),
     click.option("-X", "--ssh-options", multiple=True, metavar="OPTIONS", help='Additional options for ssh, such as "-p 2222".'),
-    click.option("-F", "--ssh-config", metavar="FILE", help="Configuration file for ssh, instead of ~/.ssh/config."),
+    click.option("-F", "--ssh-config", type=ANY_PATH, metavar="FILE", help="Configuration file for ssh, instead of ~/.ssh/config."),
     click.option("--ssh-command", default="ssh", show_default=True, metavar="COMMAND", help="Run this command instead of ssh."),
     click.option("--ssh-timeout", default=6, show_default=True, type=click.IntRange(1, 600), metavar="SECONDS",
                  help=f"Give up on a node that does not connect within this time, or later makes no progress for {IDLE_TIMEOUT_FACTOR} times as long."),
@@ -105,8 +105,8 @@ options = combined(
                  help="Abort a command that hangs on a node for this long; the limits in --list-items scale with it."),
     click.option("--sudo", is_flag=True, help="Become root on the nodes with sudo, which must not need a password."),
     click.option("--ask-password", is_flag=True, help="Ask once for the nodes' ssh password."),
-    click.option("-l", "--ha-log", "ha_logs", multiple=True, metavar="FILE", help="The cluster's log file, if it is not found automatically."),
-    click.option("-E", "--extra-log", "extra_logs", multiple=True, metavar="FILE", help="Absolute path of an additional log file to gather; can be repeated."),
+    click.option("-l", "--ha-log", "ha_logs", type=ANY_PATH, multiple=True, metavar="FILE", help="The cluster's log file, if it is not found automatically."),
+    click.option("-E", "--extra-log", "extra_logs", type=ANY_PATH, multiple=True, metavar="FILE", help="Absolute path of an additional log file to gather; can be repeated."),
     click.option("--log-limit", default=200, show_default=True, type=click.IntRange(1), metavar="MB",
                  help="Gather at most this much from the end of each log."),
     click.option("--node-limit", default=4096, show_default=True, type=click.IntRange(1), metavar="MB",

@@ -95,9 +95,7 @@ def _write_report(options: CollectOptions, folder: Path, dest: Path, manifest: M
 
 def _print_verdict(report: Report, manifest: Manifest, language: str) -> None:
     """Print the state and the headline; if the cluster is stopped on a node, omit a mere "nothing failed"."""
-    stopped = [
-        node.name for node in manifest.nodes if any(item.name == "STOPPED" and item.bytes for item in node.items)
-    ]
+    stopped = manifest.stopped_nodes()
     if stopped and len(stopped) == len(manifest.nodes):
         click.echo(f"No cluster runs on {', '.join(stopped)}.")
     if not stopped or report.verdict.severity != "notice":

@@ -42,7 +42,7 @@ def fleet() -> None:
 
 
 @fleet.command()
-@click.argument("sources", nargs=-1, required=True, metavar="DIR|GLOB|URL...")
+@click.argument("sources", type=options.ANY_PATH, nargs=-1, required=True, metavar="DIR|GLOB|URL...")
 @click.option("--into", "folder", required=True, type=click.Path(path_type=Path), metavar="INDEX",
               help="Directory of the index; created if needed.")  # fmt: skip
 @click.option("--scheduler", "address", metavar="ADDRESS",
@@ -147,23 +147,25 @@ def _with_progress_lines(results: Iterable[AnalysedBundle], total: int) -> Itera
         yield bundle
 
 
-def _parse_time_option(_context: click.Context, parameter: click.Parameter, text: str | None) -> datetime | None:
+def _parse_time_option(context: click.Context, parameter: click.Parameter, text: str | None) -> datetime | None:
     """Parse a time option; without a zone, it is in local time."""
     if text is None:
         return None
-    return instant(options.parse_time_option(parameter.opts[-1], text, None))
+    options.note_months(context, parameter, text)
+    return instant(options.parse_time_option(parameter.opts[1], text, None))
 
 
 _from = click.option(
     "-f",
     "--from",
+    "--since",
     "begin",
     metavar="TIME",
     callback=_parse_time_option,
     help="Only events after this time: 30d, 2026-10-01.",
 )
 _to = click.option(
-    "-t", "--to", "end", metavar="TIME", callback=_parse_time_option, help="Only events before this time."
+    "-t", "--to", "--until", "end", metavar="TIME", callback=_parse_time_option, help="Only events before this time."
 )
 
 

@@ -24,7 +24,7 @@ from reports.incident_list import list_output
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("sources", nargs=-1, metavar="[SOURCE]...")
+@click.argument("sources", type=options.ANY_PATH, nargs=-1, metavar="[SOURCE]...")
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
               help="Output format.")  # fmt: skip
 @options.reading

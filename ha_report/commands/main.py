@@ -3,12 +3,15 @@
 import os
 from importlib import import_module
 from itertools import pairwise
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import click
 
 from ha_report import __version__
 from ha_report.commands.screen import has_piped_input
+
+if TYPE_CHECKING:
+    from click.shell_completion import CompletionItem
 
 # The summaries are repeated here because importing all commands would make --help ten times slower.
 COMMANDS = {
@@ -24,6 +27,7 @@ COMMANDS = {
     "redact": "Copy a bundle or file, masking its secrets.",
     "rules": "List, search or explain the known rules and symptoms.",
     "show": "Print the report in the terminal, without writing files.",
+    "status": "Say what is wrong with this cluster now, why, and what to do.",
     "watch": "Have the nodes gather a bundle automatically when something fails.",
     "why": "Explain why a resource can or cannot run on a node.",
 }
@@ -41,7 +45,11 @@ With --format nagios: 0 OK, 1 warning, 2 critical, 3 unknown.
 
 _GLOBAL_OPTIONS = ("-h", "--help", "-V", "--version")
 # `ha-report list` showed a path of that name before there was such a command, and still does.
-_YIELD_TO_PATHS = frozenset({"lines", "list"})
+_YIELD_TO_PATHS = frozenset({"lines", "list", "status"})
+_HINTS = {
+    "help": " For help, run 'ha-report --help' or 'ha-report COMMAND --help'.",
+    "logs": " 'ha-report lines' prints the logs of a bundle, and 'ha-report collect' gathers them.",
+}
 
 
 def _means_show(arguments: list[str]) -> bool:
@@ -73,7 +81,10 @@ class _Commands(click.Group):
     """Loads a command when it is called, as click's documentation shows for large programs; `show` is the default."""
 
     def parse_args(self, context: click.Context, arguments: list[str]) -> list[str]:
-        is_show = not context.resilient_parsing and _means_show(arguments)
+        if context.resilient_parsing:  # the shell asks for completions
+            has_path = arguments and arguments[0] not in COMMANDS and os.path.lexists(arguments[0])
+            return super().parse_args(context, ["show", *arguments] if has_path else arguments)
+        is_show = _means_show(arguments)
         if is_show and arguments and arguments[0] in _YIELD_TO_PATHS:
             name = arguments[0]
             click.echo(f"Showing the path {name!r}. To use the command {name}, run it in another directory.", err=True)
@@ -106,8 +117,16 @@ class _Commands(click.Group):
             from difflib import get_close_matches  # noqa: PLC0415 - only for mistakes
 
             hint = "".join(f" Did you mean {name!r}?" for name in get_close_matches(arguments[0], COMMANDS, 1))
-            context.fail(f"No such command or file {arguments[0]!r}.{hint}")
+            context.fail(f"No such command or file {arguments[0]!r}.{_HINTS.get(arguments[0], hint)}")
         return super().resolve_command(context, arguments)
+
+    def shell_complete(self, context: click.Context, incomplete: str) -> "list[CompletionItem]":
+        from click.shell_completion import CompletionItem  # noqa: PLC0415 - only for the shell
+
+        if incomplete.startswith("-"):
+            return super().shell_complete(context, incomplete)
+        commands = [CompletionItem(name, help=text) for name, text in COMMANDS.items() if name.startswith(incomplete)]
+        return commands or [CompletionItem(incomplete, type="file")]
 
     def list_commands(self, _context: click.Context) -> list[str]:
         return sorted(COMMANDS)

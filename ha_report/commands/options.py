@@ -1,5 +1,6 @@
 """Options that several commands share, and their validation."""
 
+import re
 from collections.abc import Callable
 from datetime import datetime, tzinfo
 from typing import TYPE_CHECKING, Any
@@ -17,6 +18,8 @@ if TYPE_CHECKING:
     from reports.terminal.style import Terminal
 
 ZONE_NAME = "zone name"  # the key of --timezone as it was typed, in the context's `meta`
+_MONTHS_NOTED = "months noted"  # also a key there
+ANY_PATH = click.Path(readable=False)  # checks nothing, but lets the shell complete paths
 FROM_FILES = "from the files, otherwise local"
 
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
@@ -71,7 +74,29 @@ def _parse_unpack_limit(
     return limits_of(gigabytes) if gigabytes else None
 
 
-sources = click.argument("sources", nargs=-1, required=True, metavar="SOURCE...")
+def note_months(context: click.Context, _parameter: click.Parameter, text: str | None) -> str | None:
+    """Pass a time on, and say once if it counts months: to most other programs, 30m are minutes."""
+    match = re.fullmatch(r"-?(\d+)\s*m", text.strip()) if text else None
+    if match and not context.resilient_parsing and not context.meta.get(_MONTHS_NOTED):
+        context.meta[_MONTHS_NOTED] = True
+        click.echo(
+            f"ha-report: {match[1]}m counts months, as in crm report. For minutes, write {match[1]}min.", err=True
+        )
+    return text
+
+
+def _format_option(*forms: str) -> Decorator:
+    return click.option(
+        "--format",
+        "form",
+        type=click.Choice(forms),
+        default="text",
+        show_default=True,
+        help="Output format. With nagios, the exit status follows the plugin convention: 0 OK, 1 warning, 2 critical, 3 unknown.",
+    )
+
+
+sources = click.argument("sources", type=ANY_PATH, nargs=-1, required=True, metavar="SOURCE...")
 language = click.option(
     "--lang",
     "language",
@@ -103,24 +128,28 @@ logs = click.option(
 redact = click.option(
     "--redact/--no-redact", default=True, help="Mask passwords, keys and tokens in the output. [default: yes]"
 )
-form = click.option(
-    "--format",
-    "form",
-    type=click.Choice(["text", "json", "nagios", "prometheus"]),
-    default="text",
-    show_default=True,
-    help="Output format. With nagios, the exit status follows the plugin convention: 0 OK, 1 warning, 2 critical, 3 unknown.",
-)
+form = _format_option("text", "json", "nagios", "prometheus")
+report_form = _format_option("text", "markdown", "json", "nagios", "prometheus")
+length = combined(
+    click.option("-b", "--brief", is_flag=True, help="Print one screen: what is down, why, and the first steps."),
+    click.option("-a", "--all", "everything", is_flag=True,
+                 help="Print the whole report: all steps, the proof, the timeline, all findings and the files that were read."),
+)  # fmt: skip
+check = click.option("--check", is_flag=True, help="Exit with status 4 if there is a finding of severity error.")
 pager = click.option("--pager/--no-pager", default=True, help=screen.PAGER_HELP)
 quiet = click.option("-q", "--quiet", is_flag=True, help="Print only errors.")
 _from = click.option(
     "-f",
     "--from",
+    "--since",
     "begin",
+    callback=note_months,
     metavar="TIME",
-    help='Ignore events before TIME: 14:00, 2d, 75H, "2026-11-23 14:00", ISO 8601. A time without a date means the last day of the logs, unless they include today.',
+    help='Ignore events before TIME: 14:00, 2d, 75H, 30min, "2026-11-23 14:00", ISO 8601. A time without a date means the last day of the logs, unless they include today.',
 )
-_to = click.option("-t", "--to", "end", metavar="TIME", help="Ignore events after TIME.")
+_to = click.option(
+    "-t", "--to", "--until", "end", callback=note_months, metavar="TIME", help="Ignore events after TIME."
+)
 _jobs = click.option(
     "-j",
     "--jobs",
@@ -138,6 +167,7 @@ cluster = click.option(
 incident = click.option(
     "--incident",
     "choice",
+    callback=note_months,
     metavar="N|TIME",
     help='Choose the incident with this number in `ha-report list`, or the one at a time: 03:12, "2026-11-23 03:12".',
 )

@@ -40,7 +40,7 @@ _OPTIONAL_ARGUMENT = lazy_compile(
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("names", nargs=-1, metavar="[RULE | WORD... | --check PATH...]")
+@click.argument("names", type=click.Path(readable=False), nargs=-1, metavar="[RULE | WORD... | --check PATH...]")
 @click.option("--check", is_flag=True,
               help="Test your own symptom files, or directories of them: syntax, examples, near misses, placeholders and speed.")  # fmt: skip
 @click.option("--schema", is_flag=True, help="Print the JSON schema of symptom files, for editors.")

@@ -7,6 +7,7 @@ import sys
 from collections.abc import Sequence
 from datetime import tzinfo
 from pathlib import Path
+from typing import NamedTuple
 
 import click
 
@@ -30,17 +31,50 @@ from reports.summary.summary_data import Summary
 from reports.text.control_characters import visible
 
 
+class View(NamedTuple):
+    """The options that say how a report is printed."""
+
+    form: str
+    language: str
+    brief: bool = False
+    everything: bool = False
+    trace: bool = False
+    check: bool = False
+    pager: bool = True
+    redact: bool = True
+
+    def validate(self, *, has_choice: bool = False) -> None:
+        """Raise a usage error if options exclude each other; `has_choice` says whether --incident was given."""
+        form = self.form
+        views = {
+            "--brief": self.brief,
+            "--all": self.everything,
+            "--trace": self.trace,
+            f"--format {form}": form != "text",
+        }
+        if len(given := [name for name, is_given in views.items() if is_given]) > 1:
+            raise click.UsageError(f"Give {given[0]} or {given[1]}, not both.")
+        if has_choice and (self.trace or form in ("nagios", "prometheus")):
+            raise click.UsageError(f"{given[0]} is about the whole cluster: leave out --incident.")
+        options.refuse_check_with_nagios(form, check=self.check)
+
+
+class Answer(NamedTuple):
+    """A report that is ready to be printed."""
+
+    text: str
+    exit_status: int | None  # None: it depends on whether everything could be read
+
+
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("sources", nargs=-1, metavar="[SOURCE]...")
-@click.option("-b", "--brief", is_flag=True, help="Print one screen: what is down, why, and the first steps.")
-@click.option("-a", "--all", "everything", is_flag=True,
-              help="Print the whole report: all steps, the proof, the timeline, all findings and the files that were read.")  # fmt: skip
+@click.argument("sources", type=options.ANY_PATH, nargs=-1, metavar="[SOURCE]...")
+@options.length
 @options.incident
-@options.form
+@options.report_form
 @options.reading
 @options.redact
 @options.pager
-@click.option("--check", is_flag=True, help="Exit with status 4 if there is a finding of severity error.")
+@options.check
 @click.option("--trace", is_flag=True, help="Instead of the report, print how the findings were chosen and ranked.")
 @with_knowledge
 def show(
@@ -74,8 +108,10 @@ def show(
     cibadmin --query | ha-report show --format nagios
     ssh node01 journalctl -o short-iso -u pacemaker | ha-report show -
     """  # noqa: D301 - click needs a literal backspace
-    _check_views(form, brief=brief, everything=everything, trace=trace, has_choice=choice is not None)
-    options.refuse_check_with_nagios(form, check=check)
+    view = View(
+        form, language, brief=brief, everything=everything, trace=trace, check=check, pager=pager, redact=redact
+    )
+    view.validate(has_choice=choice is not None)
     if not (sources or screen.has_piped_input()):
         raise click.UsageError("Give a SOURCE, or pipe a log into the command.")
     window = options.window_of(begin, end, zone)
@@ -86,35 +122,44 @@ def show(
         ) as (data, problems),
     ):
         chosen = None if choice is None else chosen_incident(data, choice, zone)
-        diagnosis, mask = diagnosis_of(data, chosen), Mask(data, secrets=redact)
-        print_problems(mask.warnings)
-        if trace:
-            text = _trace_text(data, diagnosis, mask)
-        elif brief or form != "text":
-            summary = mask(
-                build_summary(
-                    data, diagnosis.findings, version=__version__, chosen=chosen, quotes=brief or form == "json"
-                )
-            )
-            text = _short_report(summary, form, language)
-        elif everything:
-            text = _full_report(data, diagnosis, chosen, mask, language)
-        else:
-            text = _default_report(data, diagnosis, chosen, mask, language, _arguments(sources, cluster))
-    screen.print_paged(text, pager=pager and not brief and form == "text")
-    if form == "nagios":
-        exit_with_problems(problems, nagios_and_prometheus.status_of(summary.state).value)
-    if check and any(finding.severity == "error" for finding in diagnosis.findings):
-        exit_with_problems(problems, CHECK_FAILED)
-    exit_with_problems(problems)
+        answer = answer_on(data, view, chosen, _arguments(sources, cluster))
+    print_and_exit(answer, view, problems)
 
 
-def _check_views(form: str, *, brief: bool, everything: bool, trace: bool, has_choice: bool) -> None:
-    views = {"--brief": brief, "--all": everything, "--trace": trace, f"--format {form}": form != "text"}
-    if len(given := [name for name, is_given in views.items() if is_given]) > 1:
-        raise click.UsageError(f"Give {given[0]} or {given[1]}, not both.")
-    if has_choice and (trace or form in ("nagios", "prometheus")):
-        raise click.UsageError(f"{given[0]} is about the whole cluster: leave out --incident.")
+def answer_on(data: ClusterData, view: View, chosen: Incident | None = None, arguments: Sequence[str] = ()) -> Answer:
+    """Diagnose a cluster whose files are open.  With `arguments`, another command reads the same files."""
+    diagnosis, mask = diagnosis_of(data, chosen), Mask(data, secrets=view.redact)
+    print_problems(mask.warnings)
+    has_error = any(finding.severity == "error" for finding in diagnosis.findings)
+    status = CHECK_FAILED if view.check and has_error else None
+    if view.trace:
+        text = _trace_text(data, diagnosis, mask)
+    elif view.form == "markdown":
+        text = _markdown_report(data, chosen, mask, view.language)
+    elif view.brief or view.form != "text":
+        quotes = view.brief or view.form == "json"
+        summary = mask(build_summary(data, diagnosis.findings, version=__version__, chosen=chosen, quotes=quotes))
+        text = _short_report(summary, view.form, view.language)
+        if view.form == "nagios":
+            status = nagios_and_prometheus.status_of(summary.state).value
+    elif view.everything:
+        text = _full_report(data, diagnosis, chosen, mask, view.language)
+    else:
+        text = _default_report(data, diagnosis, chosen, mask, view.language, arguments)
+    return Answer(text, status)
+
+
+def print_and_exit(answer: Answer, view: View, problems: list[str]) -> None:
+    """Print an answer and what could not be read; return only if the exit status is 0."""
+    screen.print_paged(answer.text, pager=view.pager and not view.brief and view.form == "text")
+    exit_with_problems(problems, answer.exit_status)
+
+
+def _markdown_report(data: ClusterData, chosen: Incident | None, mask: Mask, language: str) -> str:
+    from ha_report.reporting import report_on  # noqa: PLC0415
+    from reports.markdown import ticket  # noqa: PLC0415
+
+    return ticket.render(report_on(data, mask, chosen, logs="none").report, language).removesuffix("\n")
 
 
 def _short_report(summary: Summary, form: str, language: str) -> str:

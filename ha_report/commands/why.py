@@ -6,8 +6,9 @@ from typing import Any, NamedTuple
 import click
 
 from collectors.archives.limits import UnpackLimits
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.time_tolerances import INPUT_SAVED
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
@@ -20,15 +21,18 @@ from ha_report.diagnosis.why.failure_causes import with_failure_causes
 from ha_report.diagnosis.why.placement_answers import up_to_date_answers
 from ha_report.errors import UserError
 from ha_report.history.time_bounds import last_of
+from ha_report.incidents.choice import chosen_incident, period_of
+from ha_report.incidents.model import Incident
 from ha_report.masking.mask import Mask
 from ha_report.placement.cib_at_time import EvaluatedCib, evaluate_cib, latest_evaluation, scheduler_inputs, state_at
 from ha_report.placement.held_back import instances_by_name
 from ha_report.placement.intended_stops import present_state
+from ha_report.placement.moves import Move
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import PlacementAnswer
 from ha_report.reading import read_cluster_data
-from ha_report.times import instant
+from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 from reports.terminal.style import Terminal
@@ -41,10 +45,16 @@ _NEEDS_CIB = (
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("source")
+@click.argument("source", type=options.ANY_PATH)
 @click.argument("resource", required=False)
 @click.argument("node", required=False)
-@click.option("--at", metavar="TIME", help='Explain this moment instead of the last one: 03:12, "2026-11-23 03:12".')
+@click.option(
+    "--at",
+    callback=options.note_months,
+    metavar="TIME",
+    help='Explain this moment instead of the last one: 03:12, "2026-11-23 03:12".',
+)
+@options.incident
 @click.option("--moves", is_flag=True, help="Explain each start, stop and move of the resource.")
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
               help="Output format.")  # fmt: skip
@@ -60,6 +70,7 @@ def why(
     resource: str | None,
     node: str | None,
     at: str | None,
+    choice: str | None,
     moves: bool,
     form: str,
     zone: tzinfo | None,
@@ -72,7 +83,8 @@ def why(
     """Explain why a resource can or cannot run on a node.
 
     SOURCE is a bundle, or a CIB that includes the cluster's status. RESOURCE is a primitive, group, clone or bundle;
-    the default is every resource that is down. With NODE, each reason is traced to its root.
+    the default is every resource that is down. With NODE, each reason is traced to its root. With
+    --incident, it explains the last decision while that incident's service was down, or with --moves its moves.
 
     \b
     ha-report why incident.tar.xz
@@ -80,7 +92,10 @@ def why(
     ha-report why incident.tar.xz r_ip node02
     ha-report why incident.tar.xz r_ip --at 03:12
     ha-report why incident.tar.xz r_ip --moves
+    ha-report why incident.tar.xz --incident 2
     """  # noqa: D301 - click needs a literal backspace
+    if at is not None and choice is not None:
+        raise click.UsageError("Give --at or --incident, not both.")
     if at is not None:
         options.parse_time_option("--at", at, zone)
     with (
@@ -93,7 +108,10 @@ def why(
         ),
     ):
         mask = Mask(data, secrets=redact)
-        text = why_answer(data, mask, options.terminal(language), resource, node, at, zone, moves=moves, form=form)
+        chosen = None if choice is None else chosen_incident(data, choice, zone)
+        text = why_answer(
+            data, mask, options.terminal(language), resource, node, at, zone, moves=moves, form=form, chosen=chosen
+        )
     screen.print_paged(text, pager=pager and form == "text")
     exit_with_problems(problems)
 
@@ -109,14 +127,20 @@ def why_answer(
     *,
     moves: bool,
     form: str = "text",
+    chosen: Incident | None = None,
 ) -> str:
     """Return what the command prints."""
+    if chosen and not moves:
+        at = _moment_of(data, chosen)
+    period = period_of(data, chosen, INPUT_SAVED) if chosen else ALL_TIMES
     state = None if moves else _evaluated_cib_at(data, at, zone)
     question = _Question(
-        data, mask, formatter=WhyText(data, mask, terminal), state=state, node=node, at=at, moves=moves
+        data, mask, formatter=WhyText(data, mask, terminal), state=state, node=node, at=at, moves=moves, period=period
     )
     if resource:
         names = [resource]
+    elif chosen and chosen.downtimes:
+        names = list(chosen.downtimes)
     else:
         past_state = state if at else None
         names = _down_resources(data, past_state)
@@ -139,11 +163,12 @@ class _Question(NamedTuple):
     node: str | None
     at: str | None
     moves: bool
+    period: Window  # of the moves
 
     def text(self, resource: str, *, is_named: bool) -> str:
         """Return the answer for a terminal; raise UserError if nothing is known about a resource that the user named."""
         if self.moves:
-            moves = self.formatter.moves(resource, self.mask(moves_of(self.data, resource)))
+            moves = self.formatter.moves(resource, self._moves(resource))
             if is_named:
                 return moves
             return f"{self.formatter.sentence(self.mask(resource))}\n{moves}"
@@ -160,10 +185,13 @@ class _Question(NamedTuple):
     def as_json(self, resource: str, *, is_named: bool) -> dict[str, Any]:
         """Return the answer as JSON data; without a CIB its list of nodes is empty."""
         if self.moves:
-            return moves_as_data(self.data, self.mask, resource, self.mask(moves_of(self.data, resource)))
+            return moves_as_data(self.data, self.mask, resource, self._moves(resource))
         if self.state is None or not (is_named or self._is_configured(resource)):
             return {"resource": self.mask(resource), "file": None, "time": None, "nodes": []}
         return answers_as_data(self.data, self.mask, self.state, self._answers(self.state, resource))
+
+    def _moves(self, resource: str) -> list[Move]:
+        return self.mask([move for move in moves_of(self.data, resource) if self.period.holds(move.time_us)])
 
     def _is_configured(self, resource: str) -> bool:
         return self.state is not None and bool(Explainer(self.state.placement).answers(resource))
@@ -173,6 +201,21 @@ class _Question(NamedTuple):
         if self.at is None:
             return self.mask(with_failure_causes(self.data, up_to_date_answers(self.data, answers), None))
         return self.mask(with_failure_causes(self.data, answers, state.time_us))
+
+
+def _moment_of(data: ClusterData, incident: Incident) -> str | None:
+    """Return the time of the scheduler's last input during an incident's outage; None if the incident is not over."""
+    if incident.end_us is None:
+        return None
+    period, outage = period_of(data, incident, SECOND), incident.main_outage
+    times_us = [time_us for time_us, _ in scheduler_inputs(data) if period.holds(time_us)]
+    if not times_us:
+        raise UserError(
+            f"These files contain no scheduler input from incident {incident.number}.\n"
+            f"Add --moves, or see what the logs tell with `ha-report show --incident {incident.number}`."
+        )
+    while_down = Window(None, outage.end.latest_us if outage and outage.end else None)
+    return instant(max(filter(while_down.holds, times_us), default=times_us[0])).isoformat()
 
 
 def _down_resources(data: ClusterData, earlier: EvaluatedCib | None) -> list[str]:

@@ -134,6 +134,10 @@ class Manifest:
         """Return a sentence for each node and item that is not, or not wholly, in the bundle."""
         return [*(sentence for node in self.nodes for sentence in _missing_messages(node)), *self._logs_not_found()]
 
+    def stopped_nodes(self) -> list[str]:
+        """Return the nodes on which no cluster was running."""
+        return [node.name for node in self.nodes if any(item.name == "STOPPED" and item.bytes for item in node.items)]
+
     def skipped_item_messages(self) -> list[str]:
         """Return a message for each slow node on which optional items were skipped."""
         names = {node.name: [item.name for item in node.items if item.is_spared] for node in self.nodes}

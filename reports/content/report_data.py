@@ -27,6 +27,7 @@ from ha_report.results.finding import Finding, Topic
 from ha_report.results.placement_answers import ClusterAnswers
 from ha_report.wording.statements import WordedFact
 from reports.content.event_table import EventRow, EventTable
+from reports.content.metric_charts import NodeCharts
 from reports.content.node_cards import NodeCard
 from reports.incident_list.model import IncidentEntry
 from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
@@ -223,7 +224,7 @@ class Report(Summary):
     quoted_rows: tuple[EventRow, ...] = ()  # quoted lines and changes; their numbers follow those of the events
     facts: tuple[WordedFact, ...] = ()
     placement: tuple[Placement, ...] = ()
-    charts: tuple["NodeCharts", ...] = ()
+    charts: tuple[NodeCharts, ...] = ()
     hana_periods: tuple[HanaPeriod, ...] = ()
     downtime: tuple[Downtime, ...] = ()
     settings: tuple[ConfigurationRow, ...] = ()

@@ -1,0 +1,143 @@
+"""The command `status`: asks the cluster for its CIB, gathers logs if something is wrong, and prints what `show` would."""
+
+from pathlib import Path
+from typing import NamedTuple
+
+import click
+
+from collectors import live_status
+from ha_report.commands import options, screen
+from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.show import Answer, View, answer_on, print_and_exit
+from ha_report.commands.status_scope import Scope, has_absent_node, scope_of, shows_nothing_wrong
+from ha_report.errors import NothingToRead, UserError
+from ha_report.files.destination import temporary_folder
+from ha_report.reading import read_cluster_data
+from ha_report.translation import Phrase
+
+
+class _Login(NamedTuple):
+    """How the nodes are reached."""
+
+    from_node: str | None
+    user: str | None
+    ssh_config: str | None
+    sudo: bool
+
+    def output_of(self, command: tuple[str, ...]) -> bytes | None:
+        """Return what a command prints on the node that is asked; None if it fails."""
+        if self.from_node is None:
+            return live_status.local_output(("sudo", "-n", *command) if self.sudo else command)
+        from collectors.node.ssh import Access  # noqa: PLC0415 - a healthy node needs none of the collector
+
+        access = Access(config=self.ssh_config, user=self.user, sudo=self.sudo)
+        return live_status.remote_output(command, self.from_node, access)
+
+    def arguments(self) -> list[str]:
+        """Return the same as options of `collect`."""
+        values = {"--from-node": self.from_node, "--user": self.user, "--ssh-config": self.ssh_config}
+        words = [f"{name}={value}" for name, value in values.items() if value]
+        return [*words, "--sudo"] if self.sudo else words
+
+
+@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@click.option("-f", "--from", "--since", "begin", metavar="TIME", callback=options.note_months,
+              help="Read the logs of all nodes since TIME, even if nothing is wrong now: 2pm, 30min, 2d.")  # fmt: skip
+@options.length
+@options.report_form
+@options.check
+@click.option("--from-node", metavar="NODE", help="Ask NODE over ssh instead of this machine.")
+@click.option("-u", "--user", metavar="USER", help="Log in to the nodes as USER.")
+@click.option("-F", "--ssh-config", type=options.ANY_PATH, metavar="FILE", help="Configuration file for ssh.")
+@click.option("--sudo", is_flag=True, help="Become root on the nodes with sudo, which must not need a password.")
+@options.language
+@options.pager
+@with_knowledge
+def status(
+    begin: str | None,
+    brief: bool,
+    everything: bool,
+    form: str,
+    check: bool,
+    from_node: str | None,
+    user: str | None,
+    ssh_config: str | None,
+    sudo: bool,
+    language: str,
+    pager: bool,
+) -> None:
+    """Say what is wrong with this cluster now, why, and what to do.
+
+    Run it on a node. It reads the CIB and, if that shows a problem, the logs of that time from the nodes
+    concerned. It changes nothing, and leaves no files.
+
+    \b
+    ha-report status
+    ha-report status --from 2pm
+    ha-report status --from-node node01 -u root
+    """  # noqa: D301 - click needs a literal backspace
+    view = View(form, language, brief=brief, everything=everything, check=check, pager=pager)
+    view.validate()
+    options.window_of(begin, None, None)
+    with temporary_folder() as folder:
+        answer, problems = _examine(folder, _Login(from_node, user, ssh_config, sudo), begin, view)
+    print_and_exit(answer, view, problems)
+
+
+def _examine(folder: Path, login: _Login, begin: str | None, view: View) -> tuple[Answer, list[str]]:
+    """Return the answer and what it lacks.  If no logs can be had, it rests on the CIB."""
+    cib = login.output_of(live_status.CIB_QUERY)
+    if not cib:
+        return _from_logs(folder, login, Scope(begin), None, view)
+    (folder / "cib.xml").write_bytes(cib)
+    with read_cluster_data([str(folder / "cib.xml")], None, lambda _: None) as (data, problems):
+        data.sources = ["cibadmin --query"]
+        if begin is None and shows_nothing_wrong(data):
+            note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
+            short_view = view._replace(brief=view.form == "text" and not view.everything)
+            return _with_note(answer_on(data, short_view), note, view), problems
+        scope = Scope(begin)
+        if begin is None:
+            scope = scope_of(data, _last_fencings(folder, login) if has_absent_node(data) else {})
+        try:
+            return _from_logs(folder, login, scope, cib, view)
+        except UserError as error:
+            return answer_on(data, view), [*problems, "only the CIB was read", *error.message.splitlines()]
+
+
+def _last_fencings(folder: Path, login: _Login) -> dict[str, int]:
+    """Return when each node was last fenced: the CIB does not say when a node was lost."""
+    path = folder / "crm_mon.xml"
+    path.write_bytes(login.output_of(live_status.FENCING_QUERY) or b"")
+    try:
+        with read_cluster_data([str(path)], None, lambda _: None) as (data, _):
+            events = [event for snapshot in data.snapshots for event in snapshot.fencings]
+    except NothingToRead:
+        return {}
+    return dict(sorted((event.node, event.time_us) for event in events if event.node and event.time_us))
+
+
+def _from_logs(folder: Path, login: _Login, scope: Scope, cib: bytes | None, view: View) -> tuple[Answer, list[str]]:
+    from ha_report.commands.status_gathering import gather  # noqa: PLC0415 - a healthy node needs none of the collector
+
+    if screen.supports_escapes(errors=True):
+        click.echo("Reading the logs ...", err=True)
+    manifest = gather(folder / "cluster", scope, cib, login.arguments())
+    lacks = manifest.missing()
+    if any(node.denied_items() for node in manifest.nodes):
+        lacks.append("to read everything, run it as root or add --sudo")
+    with read_cluster_data([str(folder / "cluster")], None, lambda _: None) as (data, problems):
+        data.sources = [node.name for node in manifest.nodes]
+        answer = answer_on(data, view)
+    if scope.end:
+        answer = _with_note(answer, Phrase("Only the logs around the failure were read; --from reads up to now."), view)
+    if stopped := manifest.stopped_nodes():
+        answer = _with_note(answer, Phrase("Pacemaker is not running on {nodes}.", nodes=", ".join(stopped)), view)
+    return answer, [*lacks, *problems]
+
+
+def _with_note(answer: Answer, note: str, view: View) -> Answer:
+    """Add a line to the outputs that people read."""
+    if view.form not in ("text", "markdown"):
+        return answer
+    return answer._replace(text="\n".join([answer.text, *options.terminal(view.language).wrapped(note)]))

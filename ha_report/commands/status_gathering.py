@@ -1,0 +1,59 @@
+"""Gathers a temporary bundle for `status`, without the files that only people read."""
+
+from dataclasses import replace
+from pathlib import Path
+
+from collectors.cluster_members import nodes_of_cib
+from collectors.collect import CollectionRun, this_node
+from collectors.node import collected_items
+from collectors.node.ssh import Access
+from collectors.redaction.mask_file import Redactor
+from ha_report.cluster.canonical_names import aliases_among
+from ha_report.commands.collect import parse_options
+from ha_report.commands.collect_job import CollectJob, fresh_job
+from ha_report.commands.collect_options import CollectOptions
+from ha_report.commands.status_scope import Scope
+from ha_report.errors import NotANode, UserError
+from ha_report.files.bundle_format import UNREACHABLE, Manifest
+
+# Other views of the CIB and of the interfaces, and what is gathered for developers.
+_NOT_NEEDED = {
+    *(item.file for item in collected_items.EXTRAS),
+    *("crm_simulate.txt", "crm_mon_o.txt", "crm_mon_rn.txt", "members.txt", "fence_devices.txt", "ifconfig.txt"),
+    *("cores.txt", "crm.conf", "syslog.conf"),
+}
+_ITEMS = frozenset({*collected_items.ITEMS.keys() - _NOT_NEEDED, "logs", "pengine/"})
+
+
+def gather(dest: Path, scope: Scope, cib: bytes | None, login: list[str]) -> Manifest:
+    """Gather into `dest`; `login` are options of `collect`.  Raises UserError if no node sends anything."""
+    window = [f"{name}={time}" for name, time in (("--from", scope.begin), ("--to", scope.end)) if time]
+    options = parse_options([*window, *login, "--quick", "--quiet", str(dest)])
+    access = Access(config=options.ssh_config, user=options.user, sudo=options.sudo)
+    job = _job(options, access, scope, cib)
+    manifest = job.manifest
+    access = replace(access, addresses=manifest.asked.get("addresses", {}))
+    run = CollectionRun(job.scope, access, Redactor(), lambda _: None, here=job.local_node)
+    manifest.nodes = run.run(job.items_by_node, dest)
+    if all(node.state == UNREACHABLE for node in manifest.nodes):
+        raise UserError("\n".join(f"{node.name}: {node.problem}" for node in manifest.nodes))
+    if job.window_ends_now and run.status_received_at:
+        manifest.end = run.status_received_at.astimezone(manifest.end.tzinfo)
+    manifest.save(dest)
+    return manifest
+
+
+def _job(options: CollectOptions, access: Access, scope: Scope, cib: bytes | None) -> CollectJob:
+    """Return the job for the nodes concerned, and for this one, which can be read without ssh."""
+    host = options.from_node or this_node()
+    cluster = nodes_of_cib(cib.decode("utf-8", "replace"), host) if cib else None
+    try:
+        job = fresh_job(options, access, cluster)
+    except NotANode as error:
+        raise NotANode(
+            f"{options.from_node or 'This machine'} is not a node of a cluster.\n"
+            "Run status on a node, or name one with --from-node. To read a bundle or a log, use `ha-report show`."
+        ) from error
+    asked = aliases_among([host], job.items_by_node).get(host, host)
+    nodes = [node for node in job.items_by_node if scope.nodes is None or node in {*scope.nodes, asked}]
+    return replace(job, items_by_node=dict.fromkeys(nodes, _ITEMS), local_node=None if options.from_node else asked)

@@ -1,0 +1,62 @@
+"""Decides from a CIB whether `status` needs logs, of which time, and from which nodes."""
+
+import time
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from ha_report import __version__
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import base_name
+from ha_report.content.summary.build_summary import base_summary
+from ha_report.diagnosis.engine import findings_of
+from ha_report.history.service_state import impaired_resources
+from ha_report.placement.intended_stops import present_state
+from ha_report.times import SECOND, microseconds
+
+_MARGIN_S = 12 * 3600  # as `collect` has by default; the change that led to a failure is often hours older
+
+
+class Scope(NamedTuple):
+    """What to gather; None leaves the choice to `collect`."""
+
+    begin: str | None = None
+    end: str | None = None
+    nodes: frozenset[str] | None = None
+
+
+def shows_nothing_wrong(data: ClusterData) -> bool:
+    """Say whether the cluster is healthy, and has no failure on record."""
+    return not data.failed_operations and base_summary(data, findings_of(data), __version__, None).verdict.is_healthy
+
+
+def has_absent_node(data: ClusterData) -> bool:
+    """Say whether any node is not a member in good standing."""
+    return not all(node.is_active for node in data.nodes)
+
+
+def scope_of(data: ClusterData, fenced_us: Mapping[str, int]) -> Scope:
+    """Return the scope that explains what is wrong; `fenced_us` says when nodes were last fenced.
+
+    While a service is down, old failures of others that have recovered do not widen the window.
+    """
+    state, impaired = present_state(data), impaired_resources(data)
+    failures = [failure for failure in data.failed_operations if base_name(failure.resource) in impaired]
+    times_us = [microseconds(failure.time) if failure.time else None for failure in failures or data.failed_operations]
+    times_us += [outage.since_us or outage.failed_us for outage in state.outages]
+    times_us += [fenced_us.get(node.name) for node in data.nodes if not node.is_active]
+    now_s = int(time.time())
+    times_s = [min(time_us // SECOND, now_s) if time_us else now_s for time_us in times_us] or [now_s]
+    end_s = max(times_s) + _MARGIN_S
+    return Scope(
+        begin=f"@{max(min(times_s) - _MARGIN_S, 0)}",
+        end=f"@{end_s}" if end_s < now_s else None,
+        nodes=None if has_absent_node(data) or state.outages else _nodes_concerned(data),
+    )
+
+
+def _nodes_concerned(data: ClusterData) -> frozenset[str] | None:
+    """Return the nodes where resources failed, those where they run now, and the DC."""
+    failed = {base_name(failure.resource) for failure in data.failed_operations}
+    nodes = {failure.node for failure in data.failed_operations} | {data.cluster.dc}
+    nodes |= {resource.node for resource in data.resources if base_name(resource.id) in failed}
+    return frozenset(filter(None, nodes)) if failed else None

@@ -1,0 +1,65 @@
+"""What people type because other tools have taught them to."""
+
+from pathlib import Path
+
+import pytest
+from click.shell_completion import ShellComplete
+from click.testing import CliRunner
+
+import ha_report
+from ha_report.commands.main import COMMANDS, main
+
+MORNING = Path(ha_report.__file__).parent / "demo/morning"
+CIB = MORNING / "node01/cib.xml"
+
+
+def run(*arguments):
+    return CliRunner().invoke(main, [*map(str, arguments)], catch_exceptions=False)
+
+
+def completions(line):
+    *words, last = line.split(" ")
+    return [(item.type, item.value) for item in ShellComplete(main, {}, "ha-report", "").get_completions(words, last)]
+
+
+@pytest.mark.parametrize(
+    "line", ["", ". ", "show ", "analyze a ", "why ", "diff a ", "list ", "lines ", "audit ", "collect -F "]
+)
+def test_the_shell_completes_paths(line):
+    assert completions(f"{line}bun") == [("file", "bun")]
+
+
+def test_the_shell_completes_commands():
+    assert completions("sta") == [("plain", "status")]
+
+
+def test_since_and_until_stand_wherever_from_and_to_do():
+    commands = [main.get_command(None, name) for name in COMMANDS]
+    for command in [*commands, *main.get_command(None, "fleet").commands.values()]:
+        for option in command.params:
+            assert ("--from" in option.opts) == ("--since" in option.opts)
+            assert ("--to" in option.opts) == ("--until" in option.opts)
+
+
+def test_months_are_pointed_out():
+    assert "30m counts months" in run("show", "--since", "30m", CIB).stderr
+    assert "months" not in run("show", "--since", "30min", CIB).stderr
+
+
+@pytest.mark.parametrize(("word", "hint"), [("help", "COMMAND --help"), ("logs", "ha-report lines")])
+def test_a_command_of_other_tools_gets_a_hint(word, hint, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    assert hint in run(word).stderr
+
+
+def test_markdown_is_the_text_of_the_ticket(tmp_path):
+    run("analyze", CIB, "-o", tmp_path / "report")
+    assert run("show", "--format", "markdown", CIB).stdout == (tmp_path / "report/report.md").read_text()
+
+
+def test_why_keeps_to_the_chosen_incident():
+    assert "node01 is lost" in run("why", MORNING, "--incident", 1).stdout
+    moves = run("why", MORNING, "--incident", 2, "--moves").stdout
+    assert "failed too often" in moves
+    assert "is lost" not in moves
+    assert run("why", MORNING, "--incident", 1, "--at", "14:00").exit_code == 2

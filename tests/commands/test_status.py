@@ -1,0 +1,104 @@
+"""`status` with a recorded CIB and without ssh; tests/lab/test_status_live.py has a real cluster."""
+
+import json
+import os
+import re
+import tempfile
+import time
+from datetime import datetime, timezone
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+from ha_report.commands import status_gathering
+from ha_report.commands.main import main
+from ha_report.files.bundle_format import COMPLETE, ItemRecord, Manifest, NodeRecord
+
+CIB = """<cib crm_feature_set="3.16.2" validate-with="pacemaker-3.9" epoch="4" num_updates="9" have-quorum="1" dc-uuid="1">
+<configuration><crm_config/><nodes><node id="1" uname="red"/></nodes>
+<resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources><constraints/></configuration>
+<status><node_state id="1" uname="red" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="1">
+<lrm_resources><lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy">
+<lrm_rsc_op id="web_last_0" operation="start" call-id="5" rc-code="{rc}" op-status="0" interval="0"
+ transition-key="3:1:0:0f0f0f0f-0000-0000-0000-000000000000" last-rc-change="{time}"/>
+</lrm_resource></lrm_resources></lrm></node_state></status></cib>
+"""
+LONG_AGO = int(time.time()) - 90 * 86400
+
+
+@pytest.fixture
+def status(tmp_path, monkeypatch):
+    """Run the command after a start of web that ended with `rc`.  ssh keeps the program that it is sent, and fails."""
+    scripts = {"cibadmin": "cat cib.xml", "ssh": "head -n 5 >sent; echo 'Connection refused' >&2; exit 255"}
+    for name, script in scripts.items():
+        (tmp_path / name).write_text(f"#!/bin/sh\ncd {tmp_path}\n{script}\n")
+        (tmp_path / name).chmod(0o755)
+    (tmp_path / "tmp").mkdir()
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path / "tmp"))
+
+    def run(*arguments, rc=0):
+        Path("cib.xml").write_text(CIB.format(rc=rc, time=LONG_AGO))
+        result = CliRunner().invoke(main, ["status", *arguments], catch_exceptions=False)
+        assert not list(Path("tmp").iterdir())
+        return result
+
+    return run
+
+
+def window_sent():
+    return map(int, re.search(r"from=(\d+) to=(\d+)", Path("sent").read_text()).groups())
+
+
+def test_a_healthy_cib_needs_no_logs(status):
+    result = status()
+    assert result.exit_code == 0
+    assert "The logs were not read" in result.stdout
+    assert not Path("sent").exists()
+
+
+def test_no_note_spoils_the_formats_for_programs(status):
+    assert json.loads(status("--format", "json").stdout)
+
+
+def test_from_asks_a_healthy_cluster_for_its_logs(status):
+    status("--since", "30min")
+    begin, end = window_sent()
+    assert end - begin == 1800
+
+
+def test_the_logs_are_those_of_the_failure_however_old(status):
+    status(rc=1)
+    begin, end = window_sent()
+    assert begin < LONG_AGO < end <= begin + 86400
+
+
+def test_without_ssh_the_cib_answers_and_the_lack_is_named(status):
+    result = status(rc=1)
+    assert result.exit_code == 3
+    assert "web" in result.stdout
+    assert "only the CIB was read" in result.stderr
+    assert status("--check", rc=1).exit_code == 4
+
+
+def test_the_answer_says_where_pacemaker_is_stopped_and_that_later_logs_are_unread(status, monkeypatch):
+    def gather(dest, _scope, cib, _login):
+        (dest / "red").mkdir(parents=True)
+        (dest / "red/cib.xml").write_bytes(cib)
+        now = datetime.now(timezone.utc)
+        node = NodeRecord("blue", state=COMPLETE, items=[ItemRecord("STOPPED", "date", 0, bytes=29)])
+        return Manifest(version="1", cluster=None, begin=now, end=now, created=now, asked={}, nodes=[node])
+
+    monkeypatch.setattr(status_gathering, "gather", gather)
+    printed = status(rc=1).stdout
+    assert "Pacemaker is not running on blue." in printed
+    assert "Only the logs around the failure were read" in printed
+
+
+def test_a_path_named_status_is_still_shown(status):
+    Path("status").write_text(CIB.format(rc=1, time=LONG_AGO))
+    result = status()
+    assert "Showing the path 'status'" in result.stderr
+    assert "web" in result.stdout

@@ -1,0 +1,26 @@
+"""`ha-report status` on the nodes of a real cluster."""
+
+import pytest
+
+pytestmark = pytest.mark.cluster
+
+
+@pytest.mark.parametrize("arguments", [(), ("--from-node", "node02")])
+def test_a_healthy_cluster_takes_a_few_lines(pair, arguments):
+    pair.clear()
+    done = pair.run_on("node01", "status", "--check", *arguments)
+    assert done.returncode == 0, done.stderr
+    assert "The logs were not read" in done.stdout
+    assert len(done.stdout.splitlines()) <= 6
+
+
+def test_a_failed_start_is_explained_from_the_files_of_the_nodes_and_none_is_left(pair):
+    try:
+        pair("fail", "nic-none-one")
+        done = pair.run_on("node01", "status", "--check", "--all")
+    finally:
+        pair("reset")
+    assert done.returncode == 4, done.stderr
+    assert "192.168.200" in done.stdout
+    assert "node02/" in done.stdout
+    assert "ha-report" not in pair("exec", "node01", "ls", "/tmp")  # noqa: S108 - that of the node
