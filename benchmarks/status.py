@@ -35,7 +35,7 @@ def compare(lab: live.Lab, other: str, rounds: int, bar: float) -> None:
 
 def headline(lab: live.Lab, command: str) -> str:
     """Return the headline that a command gives."""
-    return json.loads(run(lab, f"{command} --format json"))["verdict"]["title"]
+    return json.loads(run(lab, f"{command} --format json"))["headline"]
 
 
 def main() -> None:

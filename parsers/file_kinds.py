@@ -168,7 +168,7 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
     if reason is None and is_own_report(head):
         reason = WRITTEN_BY_HA_REPORT
     # Our collector's titled files may quote HTML or JSON from a service's configuration; do not convert them.
-    may_need_conversion = head and reason in (None, BINARY) and not head.startswith(TITLE)
+    may_need_conversion = head and reason in (None, BINARY) and not head.startswith(TITLE) and file.found.kind != SAR
     if scratch and may_need_conversion and (restored := restore(path, head, scratch)):
         file.restored, file.found = restored, file.found._replace(path=restored.path)
         head, reason = read_head(restored.path)

@@ -68,8 +68,8 @@ STATUS = (
 
 # What else the daemons know.  crm_mon has named the DC by now.
 CLUSTER = (
-    # It reports on standard error.
-    Item("crm_verify.txt", "on_dc && crm_verify -V -V -L 2>&1", NOTHING, needs="crm_verify"),
+    # It reports on standard error, where its refusal of an ordinary user would read as a fault of the cluster.
+    Item("crm_verify.txt", 'on_dc && { [ -n "$(dc)" ] || as_root; } && crm_verify -V -V -L 2>&1', NOTHING, needs="crm_verify"),
     Item("corosync_status.txt", "corosync_answers && run_installed 'corosync-cfgtool -s' 'corosync-cfgtool -n' 'corosync-cpgtool -e'",
          ASKS_COROSYNC, needs="corosync-cfgtool corosync-cpgtool"),
     Item("corosync.dump", "corosync_answers && run_installed corosync-cmapctl 'corosync-cmapctl -m stats' corosync-objctl",

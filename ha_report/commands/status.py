@@ -6,14 +6,20 @@ from typing import NamedTuple
 import click
 
 from collectors import live_status
+from ha_report import __version__
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.show import Answer, View, answer_on, print_and_exit
 from ha_report.commands.status_scope import Scope, has_absent_node, scope_of, shows_nothing_wrong
+from ha_report.content.summary.build_summary import build_summary
+from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead, UserError
 from ha_report.files.destination import temporary_folder
+from ha_report.masking.mask import Mask
 from ha_report.reading import read_cluster_data
 from ha_report.translation import Phrase
+from reports.terminal.brief_view import state_and_headline
 
 
 class _Login(NamedTuple):
@@ -94,8 +100,7 @@ def _examine(folder: Path, login: _Login, begin: str | None, view: View) -> tupl
         data.sources = ["cibadmin --query"]
         if begin is None and shows_nothing_wrong(data):
             note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
-            short_view = view._replace(brief=view.form == "text" and not view.everything)
-            return _with_note(answer_on(data, short_view), note, view), problems
+            return _with_note(_healthy_answer(data, view), note, view), problems
         scope = Scope(begin)
         if begin is None:
             scope = scope_of(data, _last_fencings(folder, login) if has_absent_node(data) else {})
@@ -103,6 +108,15 @@ def _examine(folder: Path, login: _Login, begin: str | None, view: View) -> tupl
             return _from_logs(folder, login, scope, cib, view)
         except UserError as error:
             return answer_on(data, view), [*problems, "only the CIB was read", *error.message.splitlines()]
+
+
+def _healthy_answer(data: ClusterData, view: View) -> Answer:
+    """Return only the state and the headline, unless more is asked for, or there is a finding to mention."""
+    findings = findings_of(data)
+    summary = build_summary(data, findings, version=__version__, quotes=False)
+    if view.form != "text" or view.everything or summary.verdict.reminder or summary.pressing_findings:
+        return answer_on(data, view)
+    return Answer("\n".join(state_and_headline(Mask(data)(summary), options.terminal(view.language))), None)
 
 
 def _last_fencings(folder: Path, login: _Login) -> dict[str, int]:

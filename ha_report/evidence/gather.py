@@ -69,7 +69,7 @@ class LazyEvidence:
         used = used_things(data, voice_of(data, trouble), texts, before)
         others = (message for message in before if not is_activity(message) and message.shape not in shapes)
         done = done_before(data, trouble, period, used, before)
-        return TroubleEvidence(
+        evidence = TroubleEvidence(
             time=instant(trouble.time_us),
             has_logs=any(_covers(entry, trouble.time_us) for entry in data.inputs),
             said=said,
@@ -77,6 +77,11 @@ class LazyEvidence:
             done=done,
             differs=differences_for(data, trouble, period, used, done),
         )
+        if data.metric_files:
+            from ha_report.evidence.measures import measure_clues  # noqa: PLC0415 - many bundles have no measures
+
+            return evidence._replace(waited=evidence.waited + measure_clues(data, trouble, len(evidence.waited)))
+        return evidence
 
 
 @per_cluster

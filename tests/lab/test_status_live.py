@@ -18,9 +18,14 @@ def test_a_failed_start_is_explained_from_the_files_of_the_nodes_and_none_is_lef
     try:
         pair("fail", "nic-none-one")
         done = pair.run_on("node01", "status", "--check", "--all")
+        without_root = pair.run_on("node01", "status", "--brief", user="nobody")
     finally:
         pair("reset")
     assert done.returncode == 4, done.stderr
     assert "192.168.200" in done.stdout
     assert "node02/" in done.stdout
     assert "ha-report" not in pair("exec", "node01", "ls", "/tmp")  # noqa: S108 - that of the node
+    assert without_root.returncode == 3
+    assert "--sudo" in without_root.stderr
+    assert "r_ip" in without_root.stdout
+    assert "Permission denied" not in without_root.stdout

@@ -77,9 +77,9 @@ def test_the_sample_outputs_are_what_the_program_prints(page):
 
 @pytest.mark.long
 def test_the_examples_of_the_readme_work_one_after_the_other(tmp_path, monkeypatch):
-    """All but `collect`, which needs a cluster."""
+    """All but `collect` and `status`, which need a cluster."""
     shutil.copytree(ROOT / "ha_report/demo", tmp_path / "ha_report/demo")
-    examples = re.findall(r"^    ha-report (?!collect)(.*)", (ROOT / "README.md").read_text(), re.MULTILINE)
+    examples = re.findall(r"^    ha-report (?!collect|status)(.*)", (ROOT / "README.md").read_text(), re.MULTILINE)
     assert len(examples) > 5
     monkeypatch.chdir(tmp_path)
     for example in examples:
