@@ -17,7 +17,7 @@ from ha_report.cluster.model.core import (
     InputFile,
 )
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.service_logs import SERVICE_LOGS_FILE
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.times import SECOND
 from parsers import bundle_layouts
 from parsers.logs.collector_noise import command_output_lines

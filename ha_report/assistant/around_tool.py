@@ -8,6 +8,7 @@ from itertools import islice
 from ha_report.assistant.answers import BadArgument, count_fitting, tagged_answer, truncate
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.cluster.cluster_data import Window
+from ha_report.logs.reader.jobs import cron_job_in
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.routine import reports_trouble
 from ha_report.times import SECOND
@@ -85,7 +86,7 @@ def _informative(bundle: OpenBundle, messages: Sequence[LogMessage], moment_us: 
     kept = set()
     for message in sorted(messages, key=lambda message: _distance(message, moment_us)):
         counts[message.node, message.shape] += 1
-        is_wanted = ") CMD (" in message.text or not bundle.baseline.is_routine(message)
+        is_wanted = cron_job_in(message) is not None or not bundle.baseline.is_routine(message)
         if message.text and is_wanted and counts[message.node, message.shape] <= MAX_SIMILAR_LINES:
             kept.add(message.source)
     return [message for message in messages if message.source in kept]

@@ -20,7 +20,7 @@ from ha_report.files.destination import temporary_folder
 from ha_report.logs.reader.input_logs import InputLog, end_of_logs, is_known_log, line_times_of
 from ha_report.logs.reader.line_times import LineTimes
 from ha_report.logs.reader.merged_logs import LogReader
-from ha_report.logs.reader.routine import UsualMessages, learn_baseline
+from ha_report.logs.reader.routine import UsualMessages
 from ha_report.logs.reader.text_file import TextFile
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.mask import Mask
@@ -67,7 +67,7 @@ class OpenBundle:
     @cached_property
     def baseline(self) -> UsualMessages:
         """What the masked logs usually have."""
-        return learn_baseline(self.data, self.reader)
+        return UsualMessages(self.data, self.reader)
 
     def shown_names(self, names: Sequence[str | None]) -> dict[str, str]:
         """Map the masked form of each of `names` to the real name."""

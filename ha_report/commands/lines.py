@@ -14,6 +14,7 @@ from ha_report.cluster.requested_window import AskedWindow
 from ha_report.cluster.time_tolerances import RECOVERY_SETTLED, TROUBLE_ONSET
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
+from ha_report.commands.lines_repeats import folded
 from ha_report.commands.lines_selection import LineChoice, chosen_messages, landmarks_for, moment_of, neighbours_of
 from ha_report.commands.progress import progress_bar
 from ha_report.errors import ReversedWindow, UserError
@@ -45,7 +46,10 @@ def _pattern(_context: click.Context, _parameter: click.Parameter, text: str | N
               help="Print only the lines of this resource's agent and service, and those that name it. Can be repeated.")  # fmt: skip
 @click.option("--grep", "pattern", callback=_pattern, metavar="REGEX", help="Print only matching messages; case is ignored.")  # fmt: skip
 @click.option(
-    "-u", "--unusual", is_flag=True, help="Hide routine lines, which also appear while the cluster is healthy."
+    "-u",
+    "--unusual",
+    is_flag=True,
+    help="Hide routine lines, which also appear while the cluster is healthy, and fold repeats.",
 )
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
               help="With json, each line of the output is one object.")  # fmt: skip
@@ -120,7 +124,8 @@ def lines(
             if form == "json":
                 rows = json_lines(messages, zone)
             else:
-                rows = text_lines(messages, landmarks_for(data, wanted, mask), zone, terminal)
+                shown = folded(messages) if unusual else messages
+                rows = text_lines(shown, landmarks_for(data, wanted, mask), zone, terminal)
         else:
             raise UserError("The files hold no log with times. `ha-report show` reads them as they are.")
         if (first := next(rows, None)) is None:

@@ -10,6 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.config.lookups import configured_resources, primitives_in
 from ha_report.cluster.model.core import Evidence, Source, base_name
 from ha_report.cluster.time_tolerances import AROUND_WINDOW
+from ha_report.commands.lines_repeats import without_late_kernel_lines
 from ha_report.errors import UserError
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.files.bundle_format import first_names
@@ -19,7 +20,7 @@ from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.log_text import short_host
 from ha_report.logs.reader.merged_logs import nodes_of, thorough_log_reader
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.routine import baseline_beside
+from ha_report.logs.reader.routine import UsualMessages, baseline_beside
 from ha_report.masking.mask import Mask
 from ha_report.masking.masked_messages import masked_messages
 from ha_report.page_logs.packed_files import MAX_FILE_BYTES, masked_files
@@ -105,8 +106,10 @@ def chosen_messages(data: ClusterData, choice: LineChoice, mask: Mask) -> Iterat
     messages = reader.messages(choice.period, [_node_named(data, name) for name in choice.nodes], near_words=words)
     if choice.resources:
         messages = filter(_resource_filter(data, choice.resources), messages)
-    marked = (ShownMessage(each, not usual.is_routine(each), _has_line(each, choice.cited)) for each in messages)
-    wanted = (shown for shown in marked if shown.is_unusual or shown.is_cited or not choice.only_unusual)
+    marked = without_late_kernel_lines(_marked(message, usual, choice) for message in messages)
+    wanted = (
+        shown for shown in marked if shown.is_unusual or shown.is_standing or shown.is_cited or not choice.only_unusual
+    )
     names = {name: short for name, short in zip(reader.logs, mask(list(reader.logs)), strict=True) if name != short}
     while batch := list(islice(wanted, _BATCH)):
         for shown, message in zip(
@@ -114,7 +117,19 @@ def chosen_messages(data: ClusterData, choice: LineChoice, mask: Mask) -> Iterat
         ):
             if pattern is None or any(pattern.search(line.text) for line in message.lines):
                 cited = _renamed(in_original_lines(message, data.line_maps), names)
-                yield ShownMessage(cited, shown.is_unusual, shown.is_cited)
+                yield shown._replace(message=cited)
+
+
+def _marked(message: LogMessage, usual: UsualMessages, choice: LineChoice) -> ShownMessage:
+    is_unusual = not usual.is_routine(message)
+    is_standing = choice.only_unusual and not is_unusual and usual.is_standing_error(message)
+    return ShownMessage(
+        message,
+        is_unusual=is_unusual,
+        is_cited=_has_line(message, choice.cited),
+        is_trouble=is_standing or (is_unusual and usual.is_trouble(message)),
+        is_standing=is_standing,
+    )
 
 
 def landmarks_for(data: ClusterData, choice: LineChoice, mask: Mask) -> list[Landmark]:

@@ -1,7 +1,6 @@
 """Lists what people, jobs and configuration tools did on a node before a failure, from its changes and its system log."""
 
 import posixpath
-import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
@@ -9,26 +8,28 @@ from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import CHANGED, COMMAND, FILE, PACKAGE, Change
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configured_resources
-from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.time_tolerances import PACKAGE_INSTALL_TIME
+from ha_report.cluster.time_tolerances import ACTIVITY_LOOK_BACK, PACKAGE_INSTALL_TIME
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import FILE_UTILITIES
 from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.lines.message_form import clause_of
-from ha_report.logs.lines.system_log import lines_up_to
+from ha_report.logs.reader.jobs import (
+    cron_job_in,
+    finished_unit_in,
+    may_report_job,
+    unit_job_in,
+)
+from ha_report.logs.reader.log_text import tag_of
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.node_messages import end_of_moment, system_messages
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TimeRange
 
-_MESSAGE = lazy_compile(r" (?P<program>[A-Za-z][\w.@/-]{0,80})(?:\[\d+\])?: (?P<words>.*)")
-_UNIT_BEGIN = lazy_compile(r"(?P<verb>Starting|Started|Stopping) (?P<unit>[\w@.:-]+\.service)\b")
-_UNIT_END = lazy_compile(
-    r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |\.$|: Deactivated|: Succeeded|: Failed with)"
-)
-_UNIT_COMMAND = lazy_compile(
-    r"\bsystemctl [a-z][a-z-]+|(?<![\w.-])(?:service|invoke-rc\.d) [\w@.-]+ [a-z-]+"
-)  # without its verb, it says nothing
-_CRON = lazy_compile(r"\(\S+\) CMD \((.+)\)")
+# Without its verb, such a command says nothing.
+_UNIT_COMMAND = lazy_compile(r"\bsystemctl [a-z][a-z-]+|(?<![\w.-])(?:service|invoke-rc\.d) [\w@.-]+ [a-z-]+")
 _SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
 _ROUTINE_PROGRAM = lazy_compile(
     r"user[@-]|pacemaker|corosync|pcsd|sbd|ssh|dbus|ha-report|systemd-(?!tmpfiles|sysctl)|sudo$|su$|kernel$|crm|cib"
@@ -126,23 +127,38 @@ def _logged_activities(data: ClusterData, node: str, end_us: int, since_us: int)
     """Yield the units, cron jobs and tools in the system log, each with the lines that it wrote."""
     managed_units = {unit_name(resource.agent) for resource in configured_resources(data)}
     latest_by_name: dict[str, Activity] = {}  # by the name under which it logs
-    for time_us, line in lines_up_to(data, node, end_us, since_us, _message_in):
-        if (match := _message_in(line.text)) is None:
-            continue
-        program, words = match["program"], match["words"]
-        unit_end = _UNIT_END.match(words) if program == "systemd" else None
-        if unit_end and (job := latest_by_name.get(program_stem(unit_end["unit"]))) and job.end_us is None:
-            job.end_us = time_us
-        elif activity := _activity_started_by(program, words, time_us, line):
-            if (
-                activity.name not in managed_units
-                and not _ROUTINE_PROGRAM.match(activity.name)
-                and data.fields_of(line.text).node in (None, node)
-            ):
+    for message in _messages_of_jobs(data, node, TimeRange(max(since_us, end_us - ACTIVITY_LOOK_BACK), end_us)):
+        finished = finished_unit_in(message)
+        if finished and (job := latest_by_name.get(program_stem(finished))) and job.end_us is None:
+            job.end_us = message.second_us
+        elif activity := _activity_started_by(message):
+            if activity.name not in managed_units and not _ROUTINE_PROGRAM.match(activity.name):
                 latest_by_name[program_stem(activity.name)] = activity
                 yield activity
-        elif writer := _writer_of(program, time_us, latest_by_name):
-            writer.texts.append((clause_of(words), Source(line.file, line.line)))
+        elif message.program and (writer := _writer_of(message.program, message.second_us, latest_by_name)):
+            writer.texts += [(clause_of(text), Source(line.file, line.line)) for line, text in message.line_texts]
+
+
+def _messages_of_jobs(data: ClusterData, node: str, period: TimeRange) -> list[LogMessage]:
+    """Return the messages about jobs and tools, and those of the programs that log under their names."""
+
+    def may_start(line: str) -> bool:
+        return may_report_job(line) or "ansible-" in line or _CONFIGURATION_TOOL.match(tag_of(line)) is not None
+
+    def is_wanted(line: str) -> bool:
+        return program_stem(tag_of(line)) in writers or may_start(line)
+
+    started = filter(None, map(_activity_started_by, system_messages(data, node, period, may_start)))
+    jobs = [job for job in started if not _ROUTINE_PROGRAM.match(job.name)]
+    if not jobs:
+        return []
+    writers = {*FILE_UTILITIES, *(program_stem(job.name) for job in jobs)}
+    messages = system_messages(data, node, period._replace(begin_us=jobs[0].begin_us), is_wanted)
+    return [
+        message
+        for message in messages
+        if message.time_us <= end_of_moment(period.end_us) and not _ROUTINE_PROGRAM.match(str(message.program))
+    ]
 
 
 def _writer_of(program: str, time_us: int, latest_by_name: Mapping[str, Activity]) -> Activity | None:
@@ -157,31 +173,23 @@ def _writer_of(program: str, time_us: int, latest_by_name: Mapping[str, Activity
     return running[0] if len(running) == 1 else None
 
 
-def _message_in(line: str) -> re.Match[str] | None:
-    """Return the program and the words of a line, unless that program is routine."""
-    match = _MESSAGE.search(line)
-    return match if match and not _ROUTINE_PROGRAM.match(match["program"]) else None
-
-
 def program_stem(name: str) -> str:
     """Return the name of a unit or file without its instance and suffix."""
     return name.partition("@")[0].partition(".")[0]
 
 
-def _activity_started_by(program: str, words: str, time_us: int, line: Evidence) -> Activity | None:
-    """Return the activity that begins with a line."""
-    texts = [(words, Source(line.file, line.line))]
-    if program == "systemd" and (unit := _UNIT_BEGIN.match(words)):
-        name = unit["unit"]
-        if unit["verb"] == "Stopping":
-            clause = Phrase("{name} was stopped", name=name)
-        else:
-            clause = Phrase("{name} started", name=name)
+def _activity_started_by(message: LogMessage) -> Activity | None:
+    """Return the activity that begins with a message."""
+    program, (_, words), time_us = message.program or "", message.line_texts[0], message.second_us
+    texts = [(words, message.source)]
+    if (job := unit_job_in(message)) and job.verb != "Reloading" and job.unit.endswith(".service"):
+        if job.verb == "Stopping":
+            return Activity(job.unit, Phrase("{name} was stopped", name=job.unit), time_us, texts, is_stop=True)
         return Activity(
-            name, clause, time_us, texts, is_stop=unit["verb"] == "Stopping", is_job=unit["verb"] == "Starting"
+            job.unit, Phrase("{name} started", name=job.unit), time_us, texts, is_job=job.verb == "Starting"
         )
-    if command := _CRON.match(words):
-        name = posixpath.basename([*_SCRIPT.findall(command[1]), *command[1].split(), program][0])
+    if cron_job := cron_job_in(message):
+        name = posixpath.basename([*_SCRIPT.findall(cron_job.command), *cron_job.command.split(), program][0])
         return Activity(name, Phrase("the cron job {name} ran", name=name), time_us, texts)
     if tool := _CONFIGURATION_TOOL.match(program) or (
         words.startswith("ansible-") and _CONFIGURATION_TOOL.match(words)

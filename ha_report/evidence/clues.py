@@ -7,8 +7,8 @@ from typing import Any
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import is_complaint
+from ha_report.logs.lines.message_gist import is_stack_frame
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
-from ha_report.logs.lines.whole_messages import is_stack_frame
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.routine import reports_trouble
 from ha_report.results.trouble_evidence import Clue

@@ -14,11 +14,15 @@ from ha_report.cluster.operations.folded_failures import failures_between
 from ha_report.cluster.time_tolerances import RECENT_CHANGE, RECENT_COMMAND, START_MESSAGES_END, TROUBLE_ONSET
 from ha_report.evidence.clues import ranked
 from ha_report.evidence.used_things import UsedThings, used_things
-from ha_report.evidence.voice import UNIT, voice_of_resource
+from ha_report.evidence.voice import voice_of_resource
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
-from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.jobs import (
+    cron_job_in,
+    unit_job_in,
+)
+from ha_report.logs.reader.message import UNIT, LogMessage
 from ha_report.logs.reader.routine import baseline
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import instant
@@ -26,8 +30,6 @@ from ha_report.translation import Phrase
 from ha_report.troubles.model import TimeRange, Trouble
 
 _MAX_CHANGES = 200  # that are looked at, the latest first
-_CRON_JOB = lazy_compile(r"\(\S+\) CMD \((?P<command>.+)\)")
-_UNIT_JOB = lazy_compile(r"(?P<verb>Starting|Started|Stopping|Reloading) (?P<unit>[\w@.:-]+\.(?:service|mount))\b")
 _OWN_UNITS = ("user@", "user-runtime-dir@", "pacemaker", "corosync", "dbus", "ha-report")
 # Shells are no changes, as sudo does not log what is done in them.
 _SUDO_SHELL = lazy_compile(
@@ -119,15 +121,15 @@ def _jobs(data: ClusterData, period: TimeRange, used: UsedThings, messages: Iter
 
 def _sentence_of(message: LogMessage) -> Phrase | None:
     text = message.text[:MAX_QUOTE_LENGTH]
-    if job := _CRON_JOB.match(text):
-        return Phrase("cron ran {command}", command=job["command"].strip())
+    if cron_job := cron_job_in(message):
+        return Phrase("cron ran {command}", command=cron_job.command)
     if message.program == "sudo" and (shell := _SUDO_SHELL.match(text)):
         return Phrase("{user} ran {command} as {account}", **shell.groupdict())
-    job = _UNIT_JOB.match(text) if message.program == "systemd" else None
-    if job is None or job["unit"].startswith(_OWN_UNITS):
+    job = unit_job_in(message)
+    if job is None or job.unit.startswith(_OWN_UNITS):
         return None
-    if job["verb"] == "Stopping":
-        return Phrase("{name} was stopped", name=job["unit"])
-    if job["verb"] == "Reloading":
-        return Phrase("{name} was reloaded", name=job["unit"])
-    return Phrase("{name} started", name=job["unit"])
+    if job.verb == "Stopping":
+        return Phrase("{name} was stopped", name=job.unit)
+    if job.verb == "Reloading":
+        return Phrase("{name} was reloaded", name=job.unit)
+    return Phrase("{name} started", name=job.unit)

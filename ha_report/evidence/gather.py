@@ -14,12 +14,13 @@ from ha_report.cluster.model.core import InputFile
 from ha_report.evidence.clues import passage_clues, unusual_clues
 from ha_report.evidence.differs import differences_for
 from ha_report.evidence.done import done_before, is_activity
-from ha_report.evidence.said import end_of_moment, said_in, since_known_well, undated_log_ends
+from ha_report.evidence.said import said_in, since_known_well, undated_log_ends
 from ha_report.evidence.unusual import messages_before, unusual_among
 from ha_report.evidence.used_things import used_things
 from ha_report.evidence.voice import voice_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.node_messages import end_of_moment
 from ha_report.results.trouble_evidence import TroubleEvidence
 from ha_report.times import instant
 from ha_report.troubles.model import TimeRange, Trouble

@@ -1,30 +1,28 @@
 """What a service and its agent logged in a failed attempt, and not in a good one."""
 
+import re
 from collections.abc import Iterable, Iterator
-from itertools import chain, islice
 from pathlib import PurePosixPath
 
-from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import between, failed_by_resource, results_of
 from ha_report.cluster.model.core import Evidence, OcfRc, Source, base_name
-from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
+from ha_report.cluster.operations.agent_log import begin_of_run
 from ha_report.cluster.operations.failed_and_healthy_periods import good_periods
 from ha_report.cluster.operations.folded_failures import agent_message
-from ha_report.cluster.time_tolerances import START_MESSAGES_END, TROUBLE_ONSET
-from ha_report.evidence.voice import Voice, voice_of
+from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_tolerances import START_MESSAGES_END, TROUBLE_ONSET, UNIT_STATUS_AFTER, UNIT_STATUS_BEFORE
+from ha_report.evidence.voice import Voice, service_name, voice_of
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.lines.message_clarity import without_harmless_errors
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
-from ha_report.logs.reader.log_text import after_header
-from ha_report.logs.reader.merged_logs import log_reader, nodes_of
-from ha_report.logs.reader.message import LogMessage, shape_of, text_and_level
-from ha_report.logs.reader.routine import is_login
+from ha_report.logs.reader.merged_logs import log_reader
+from ha_report.logs.reader.message import LogMessage, text_and_level
+from ha_report.logs.reader.node_messages import MAX_MESSAGES, command_outputs, node_messages, service_messages
+from ha_report.logs.reader.routine import baseline, is_login
 from ha_report.times import SECOND
 from ha_report.troubles.model import TimeRange, Trouble
 
-MAX_LINES_READ = 50_000  # of a period, from its end
-_MAX_MESSAGES = 600  # that are parsed of these
 _MAX_UNDATED_LINES = 40
 # What systemd says of any unit that starts, fails or stops.
 _UNIT_BOOKKEEPING = lazy_compile(
@@ -39,16 +37,14 @@ def said_in(data: ClusterData, trouble: Trouble) -> tuple[LogMessage, ...]:
     if trouble.period is None or not (trouble.resource or trouble.speakers):
         return ()
     voice, period = voice_of(data, trouble), since_known_well(data, trouble, trouble.period)
-    logged = _own_messages(data, voice, trouble.node, period)
+    logged = list(filter(voice.wrote, node_messages(data, trouble.node, period, voice.may_have_written)))
     if trouble.operation == "monitor":
         logged = _before_recovery(trouble, logged)
     elif trouble.operation == "start":
         logged = _after_previous_stop(logged)
     if any(message.origin == voice.unit for message in logged if message.origin):  # its status tells which are its own
         logged = [message for message in logged if not voice.shares_tag(message)]
-    logged = [message for message in logged if not _is_bookkeeping(message)]
-    usual = usual_shapes(data, trouble, period) if logged else set()
-    new = [message for message in logged if message.shape not in usual]
+    new = [message for message in logged if not _is_bookkeeping(message) and not is_usual(data, trouble, message)]
     new += _agent_output(data, trouble, period, new)
     return tuple(first_of_each_shape(sorted(new, key=lambda message: message.time_us)))
 
@@ -64,50 +60,12 @@ def since_known_well(data: ClusterData, trouble: Trouble, period: TimeRange) -> 
     return period
 
 
-def end_of_moment(time_us: int) -> int:
-    """Return the latest time that a timestamp can stand for: one in whole seconds covers its second."""
-    return time_us if time_us % SECOND else time_us + SECOND - 1
-
-
 def first_of_each_shape(messages: Iterable[LogMessage]) -> list[LogMessage]:
     """Drop the repeats of each message, also those with the program's name before them, as on standard error."""
     firsts: dict[str, LogMessage] = {}
     for message in messages:
         firsts.setdefault(message.shape[1].removeprefix(f"{message.program}: "), message)
     return list(firsts.values())
-
-
-def _own_messages(data: ClusterData, voice: Voice, node: str | None, period: TimeRange) -> list[LogMessage]:
-    window = Window(
-        period.begin_us - period.begin_us % SECOND, end_of_moment(period.end_us)
-    )  # for logs in whole seconds
-    files = _logs_for(data, node)
-    latest = log_reader(data).messages(
-        window, files=files, wanted=voice.may_have_written, backwards=True, most_lines=MAX_LINES_READ
-    )
-    own = [
-        message
-        for message in islice(latest, _MAX_MESSAGES)
-        if _is_of_node(data, message, node) and voice.wrote(message)
-    ]
-    return own[::-1]
-
-
-@per_cluster
-def _logs_for(data: ClusterData, node: str | None) -> set[str]:
-    has_shared_storage = bool(cluster_mounts(data))
-    return {
-        name
-        for name, log in log_reader(data).logs.items()
-        if node is None or log.covers(Window(), [node]) or (has_shared_storage and name.endswith(SERVICE_LOGS_FILE))
-    }
-
-
-def _is_of_node(data: ClusterData, message: LogMessage, node: str | None) -> bool:
-    """Say whether a node may have written a message.  A log on shared storage is gathered where that is mounted by then."""
-    if node is None or message.node in (node, None):
-        return True
-    return message.origin is not None and is_below(message.origin, *cluster_mounts(data))
 
 
 def _is_bookkeeping(message: LogMessage) -> bool:
@@ -132,43 +90,34 @@ def _before_recovery(trouble: Trouble, messages: list[LogMessage]) -> list[LogMe
     return [message for message in messages if message.source.line <= ends.get(*message.source)]
 
 
+def is_usual(data: ClusterData, trouble: Trouble, message: LogMessage) -> bool:
+    """Say whether the baseline has the like of a message from when the failed resource started or ran well."""
+    if trouble.failure is None or trouble.period is None:
+        return False
+    voice, usual = voice_of(data, trouble), baseline(data)
+    if any(name == voice.resource or voice.is_own_unit(name) for name in usual.earlier_starts_with(message)):
+        return True
+    return usual.has_seen_in(
+        _good_periods(data, trouble.failure, since_known_well(data, trouble, trouble.period)), message
+    )
+
+
 @per_cluster
-def usual_shapes(data: ClusterData, trouble: Trouble, failed: TimeRange) -> set[object]:
-    """Return the shapes of what a service logs when it starts and runs well."""
-    if trouble.failure is None:
-        return set()
-    shapes = set(_shapes_of_earlier_starts(data, voice_of(data, trouble)))
-    for node, (begin_us, end_us) in good_periods(data, trouble.failure):
+def _good_periods(data: ClusterData, failure: Failure, failed: TimeRange) -> list[tuple[str | None, TimeRange]]:
+    """Return the good periods of a resource, extended to the last messages of a start, but not into the failure."""
+    periods = []
+    for node, (begin_us, end_us) in good_periods(data, failure):
         settled_us = end_us + START_MESSAGES_END
         if begin_us <= failed.end_us:
             settled_us = min(settled_us, failed.begin_us - SECOND)
-        shapes |= _shapes_in(data, voice_of(data, trouble), node, TimeRange(begin_us, settled_us))
-    return shapes
-
-
-@per_cluster  # the failures of a resource share its good starts
-def _shapes_in(data: ClusterData, voice: Voice, node: str | None, period: TimeRange) -> set[object]:
-    return {message.shape for message in _own_messages(data, voice, node, period)}
-
-
-@per_cluster
-def _shapes_of_earlier_starts(data: ClusterData, voice: Voice) -> set[object]:
-    """Return the shapes of a service's last good starts before the logs begin, which the collector adds."""
-    shapes: set[object] = set()
-    for node in nodes_of(data):
-        sections = gathered_sections(data, node, "last_starts.txt")
-        own = (lines for name, lines in sections.items() if name == voice.resource or voice.is_own_unit(name))
-        for line in chain.from_iterable(own):
-            fields = data.fields_of(line.text)
-            text, _ = text_and_level(after_header(line.text, fields))
-            shapes.add((fields.program, shape_of(text)))
-    return shapes
+        periods.append((node, TimeRange(begin_us, settled_us)))
+    return periods
 
 
 def _agent_output(data: ClusterData, trouble: Trouble, period: TimeRange, known: list[LogMessage]) -> list[LogMessage]:
     """Return what the agent printed, which the cluster logs under its own name."""
     messages, told = [], "\n".join(message.text for message in known)
-    for event in trouble.reports[:_MAX_MESSAGES]:
+    for event in trouble.reports[:MAX_MESSAGES]:
         if event.kind != "agent-output" or event.time_us is None or event.time_us > period.end_us + SECOND:
             continue
         text, level = text_and_level(agent_message(event).removeprefix("ocf-exit-reason:"))
@@ -224,3 +173,29 @@ def _undated_ends(data: ClusterData, voice: Voice) -> Iterator[LogMessage]:
                         lines=(line,),
                         origin=path,
                     )
+
+
+def in_own_logs(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[LogMessage]:
+    """Return all messages of a period in a service's own logs.  Some services write UTC there without saying so."""
+    voice = voice_of(data, trouble)
+    for shift_us in dict.fromkeys((0, int(data.zone.utcoffset(None).total_seconds()) * SECOND)):
+        shifted = TimeRange(period.begin_us - shift_us, period.end_us - shift_us)
+        messages = service_messages(data, node, shifted, voice.has_log)
+        if own := [message for message in messages if voice.has_log(message.origin or message.source.file)]:
+            return [message._replace(time_us=message.time_us + shift_us) for message in own]
+    return []
+
+
+def collected_lines(data: ClusterData, trouble: Trouble) -> Iterator[tuple[Evidence, LogMessage | None]]:
+    """Yield what a service's unit status has on a failure, each line with its message, and what its configuration test printed."""
+    if not trouble.resource or not (service := service_name(trouble)):
+        return
+    if (end_us := trouble.time_us) is not None:
+        begin_us = begin_of_run(data, trouble.failure.first, end_us) if trouble.failure else None
+        period = TimeRange((begin_us or end_us - UNIT_STATUS_BEFORE) - SECOND, end_us + UNIT_STATUS_AFTER)
+        tag = re.compile(rf"\s{re.escape(service)}[\w.-]*(?:\[\d+\])?: ")
+        for message in service_messages(data, trouble.node, period, lambda _path: False):
+            yield from ((line, message) for line in message.quoted_lines if tag.search(line.text))
+    for command, lines in command_outputs(data, trouble.node):
+        if service in command and not command.startswith("systemctl "):
+            yield from ((line, None) for line in lines)

@@ -8,13 +8,14 @@ from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
-from ha_report.evidence.said import MAX_LINES_READ, end_of_moment, usual_shapes
+from ha_report.evidence.said import is_usual
 from ha_report.evidence.used_things import UsedThings
-from ha_report.evidence.voice import all_voices, is_outside_cluster, voice_of
+from ha_report.evidence.voice import all_voices, voice_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.reader.log_text import LineFilter, few_repeats
 from ha_report.logs.reader.merged_logs import log_reader
-from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.message import LogMessage, is_outside_cluster
+from ha_report.logs.reader.node_messages import MAX_LINES_READ, end_of_moment
 from ha_report.logs.reader.routine import baseline, is_login, reports_trouble
 from ha_report.troubles.model import TimeRange, Trouble
 
@@ -84,7 +85,7 @@ def _may_matter(data: ClusterData, trouble: Trouble, period: TimeRange, used: Us
     voice = voice_of(data, trouble)
     if voice.wrote(message):
         if is_within and voice.shares_tag(message):
-            return message.shape not in usual_shapes(data, trouble, period)
+            return not is_usual(data, trouble, message)
         return not is_within and trouble.operation == "monitor" and is_error
     if resource := _resource_behind(data, message):
         return is_within and is_error and not _has_own_finding(data, resource, message, period)

@@ -5,23 +5,22 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import agent_of, configured_resources
+from ha_report.cluster.config.lookups import agent_of, configured_resources, parameters_of
 from ha_report.cluster.config.service_names import matches_program_name, service_names
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.files.vendor_traces import is_vendor_trace
-from ha_report.logs.lines.service_logs import is_log_of
+from ha_report.files.service_log_paths import log_path_regex
+from ha_report.files.vendor_traces import is_trace_of, is_vendor_trace, place_of
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader, nodes_of
-from ha_report.logs.reader.message import CLUSTER_PROGRAMS, LogMessage
+from ha_report.logs.reader.message import UNIT, LogMessage, is_outside_cluster
 from ha_report.troubles.model import Trouble, TroubleKind
 
 _TAG = lazy_compile(r"(?m)^\S.{12,100}? ([^\s\[]+)\[\d+\]: ")
-_CLUSTER_HEADER = lazy_compile(rf" {CLUSTER_PROGRAMS}(?: *\[\d|: | [a-z]+ +\[)")
-_HEADER_COLUMNS = 100
-UNIT = lazy_compile(r"(?<![\w@.:\\-])[\w@.:\\-]+\.(?:service|socket|mount)\b")
+_LOG_PATH = lazy_compile(r"/var/log/[\w.@+~/-]+")
 _HELPERS = frozenset(("systemd", "sudo", "su", "runuser"))  # they write for any unit
 
 
@@ -86,11 +85,6 @@ class Voice:
         return matches_program_name(unit.lower(), self.names)
 
 
-def is_outside_cluster(line: str) -> bool:
-    """Say quickly whether another program than Pacemaker or corosync wrote a line."""
-    return _CLUSTER_HEADER.search(line, 0, _HEADER_COLUMNS) is None
-
-
 def voice_of(data: ClusterData, trouble: Trouble) -> Voice:
     """Return the voice of what a trouble is about."""
     return _voice(data, trouble.resource, trouble.agent, trouble.speakers)
@@ -120,7 +114,7 @@ def _has_log(data: ClusterData, voice: Voice, path: str) -> bool:
     for node in nodes_of(data):
         trouble = Trouble(TroubleKind.OPERATION, voice.resource, node, agent=voice.agent, speakers=voice.names)
         named = {need.word(0) for need in needs_of(data, node, voice.resource, "writes", "names")}
-        if path in named or is_log_of(data, trouble, "/" + path.lstrip("/")):
+        if path in named or _is_log_of(data, trouble, "/" + path.lstrip("/")):
             return True
     return False
 
@@ -136,3 +130,50 @@ def _tags_by_unit(data: ClusterData) -> dict[str | None, set[str]]:
                 programs = set(_TAG.findall("\n".join(log.file.lines(numbers))))
                 tags.setdefault(origin, set()).update(programs - _HELPERS)
     return tags
+
+
+def service_name(trouble: Trouble) -> str:
+    """Return the type of a trouble's agent, without the instance and suffix of a unit."""
+    return re.sub(r"@.*|\.service$", "", trouble.agent_type)
+
+
+def _is_log_of(data: ClusterData, trouble: Trouble, path: str) -> bool:
+    """Say whether a log is where the failed service usually writes, is named after it, or is in its parameters or output."""
+    place = place_of(path)
+    if place and trouble.resource and trouble.agent_type in place.agents:
+        parameters = parameters_of(data, trouble.resource)
+        return not parameters or is_trace_of(trouble.agent_type, parameters, path)
+    service = service_name(trouble)
+    usual_path = log_path_regex(service) or (service and rf"/log/{re.escape(service)}[/.]")
+    configured = (value for value in dict(parameters_of(data, trouble.resource) or {}).values() if value[:1] == "/")
+    is_expected_path = bool(usual_path and re.search(usual_path, path)) or any(map(path.endswith, configured))
+    has_service_name = any(
+        matches_program_name(part, trouble.speakers) for part in path.partition("/log/")[2].split("/") if part
+    )
+    return (
+        is_expected_path
+        or has_service_name
+        or (trouble.resource, path) in _logs_in_output(data)
+        or _is_named_in_config(data, trouble, path)
+    )
+
+
+def _is_named_in_config(data: ClusterData, trouble: Trouble, log: str) -> bool:
+    """Say whether one of the service's configuration files mentions the path `log`."""
+    if trouble.node is None:
+        return False
+    values = (parameters_of(data, trouble.resource) or {}).values()
+    return any(
+        log in line.text
+        for path, file in config_files(data, trouble.node).items()
+        if any(path in value for value in values)
+        or any(matches_program_name(part, trouble.speakers) for part in path.split("/"))
+        for line in file.lines
+    )
+
+
+@per_cluster
+def _logs_in_output(data: ClusterData) -> frozenset[tuple[str | None, str]]:
+    """Return the log paths that events mention, each with the event's resource."""
+    texts = {(event.resource, event.text) for event in data.event_rows if event.resource and "/log/" in event.text}
+    return frozenset((resource, path.rstrip(".")) for resource, text in texts for path in _LOG_PATH.findall(text))

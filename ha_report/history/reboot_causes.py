@@ -12,7 +12,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import sbd_settings
 from ha_report.cluster.event_lookups import END_OF_TIME, timed_between, written_by
-from ha_report.cluster.model.core import Event, Evidence, Source
+from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.model.node_system import Panic
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.boots import Boot, boots_by_node, next_boot
@@ -34,11 +34,17 @@ from ha_report.cluster.time_tolerances import (
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.time_bounds import is_later
 from ha_report.logs.lines.message_form import clause_of
-from ha_report.logs.lines.timestamps import DAY_S, second_of_day_in
-from ha_report.times import SECOND
+from ha_report.logs.reader.jobs import (
+    cron_job_in,
+    finished_unit_in,
+    may_report_job,
+    unit_job_in,
+)
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.node_messages import system_messages
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TimeRange
 
-_LINES_BEFORE = 200
 _CLEAN_SHUTDOWN = lazy_compile(
     r"systemd(?:\[1\])?: (?:Reached target .*(?:Shutdown|Final Step)|Shutting down\.)|systemd-shutdown|witching to runlevel: [06]"
 )
@@ -49,11 +55,8 @@ _CLUSTER_STOP_COMMAND = lazy_compile(
     r"(?:\S*/)?(?:(?:pcs|crm) cluster (?:stop|restart)|systemctl .*\b(?:stop|restart|--now)\b.* (?:pacemaker|corosync)"
     r"|service (?:pacemaker|corosync|heartbeat) (?:stop|restart))"
 )
-_CRON_JOB = lazy_compile(r"(?i:crond?)\[\d+\]: \((?P<user>\S+)\) CMD \((?P<command>.{1,300})\)")
 _COMMAND_SEPARATOR = lazy_compile(r"[;&|]+ *|\b(?:sudo|then) +")
-_UNIT_START = lazy_compile(
-    r"systemd\[1\]: Starting (?!systemd-|user|pacemaker|corosync)([\w@.-]+\.service) - (?!Cluster Controlled)"
-)
+_SYSTEM_UNITS = ("systemd-", "user", "pacemaker", "corosync")
 _REBOOT_ANNOUNCEMENT = lazy_compile(r"(?i)\brebooting\b|\breboot(?:ing)? now\b|\b(?:will|to) reboot\b|\bpowering off\b")
 _SYSTEM_PROGRAMS = ("systemd", "kernel", "shutdown", "sudo", "pacemaker", "crmd", "stonith", "fence_", "sbd")
 _REQUESTERS = {
@@ -298,56 +301,56 @@ def with_requester(data: ClusterData, node: str, request: ShutdownRequest) -> Sh
     """Return the shutdown of a machine, or only of its cluster, with who asked for it."""
     boots = boots_by_node(data).get(node, ())
     booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=0)
-    lines = list(_lines_before(data, request, booted_us))
+    messages = _messages_before(data, node, request, booted_us)
     pattern = _REBOOT_COMMAND if request.of_machine else _CLUSTER_STOP_COMMAND
     requests = [*_shutdown_requests(data, node, booted_us, request.time_us, pattern)]
-    for time_us, line in lines:
-        if (job := _CRON_JOB.search(line.text)) and any(map(pattern.match, _COMMAND_SEPARATOR.split(job["command"]))):
-            reason = Phrase("a cron job of {user} ran {command}", user=job["user"], command=job["command"].strip())
-            requests.append((time_us, reason, Source(line.file, line.line)))
+    for message in messages:
+        if (job := cron_job_in(message)) and any(map(pattern.match, _COMMAND_SEPARATOR.split(job.command))):
+            reason = Phrase("a cron job of {user} ran {command}", user=job.user, command=job.command)
+            requests.append((message.time_us, reason, message.source))
     if requests:
         _, reason, source = max(requests, key=lambda item: item[0])
         return request._replace(reason=reason, sources=(source, *request.sources))
-    return _with_likely_requester(data, request, lines)
+    return _with_likely_requester(request, messages)
 
 
-def _with_likely_requester(
-    data: ClusterData, request: ShutdownRequest, lines: list[tuple[int, Evidence]]
-) -> ShutdownRequest:
+def _with_likely_requester(request: ShutdownRequest, messages: list[LogMessage]) -> ShutdownRequest:
     """Return a shutdown with the program that announced it; else with the job that was running."""
-    for index, (time_us, line) in reversed([*enumerate(lines)]):
-        fields, source = data.fields_of(line.text), Source(line.file, line.line)
-        program, is_near = fields.program or "systemd", time_us >= request.time_us - SHUTDOWN_ANNOUNCED
+    finished = set()
+    for message in reversed(messages):
+        program, is_near = message.program or "systemd", message.time_us >= request.time_us - SHUTDOWN_ANNOUNCED
         if (
             is_near
             and request.of_machine
-            and _REBOOT_ANNOUNCEMENT.search(fields.message)
+            and _REBOOT_ANNOUNCEMENT.search(message.text)
             and not program.startswith(_SYSTEM_PROGRAMS)
         ):
-            reason = Phrase('{program} logged "{words}"', program=program, words=clause_of(fields.message))
-            is_unit = any(f"Starting {program}.service" in line.text for _, line in lines)
-            unit = f"{program}.service" if is_unit else None
-            return request._replace(reason=reason, sources=(source, *request.sources), job=unit)
-        job = _UNIT_START.search(line.text)
-        if job and not any(
-            re.search(rf"(?:Started|Finished) {re.escape(job[1])}|{re.escape(job[1])}: ", line.text)
-            for _, line in lines[index:]
-        ):
-            sentence = Phrase("The job {unit} was running at that time.", unit=job[1])
-            return request._replace(running_job=sentence, sources=(*request.sources, source), job=job[1])
+            reason = Phrase('{program} logged "{words}"', program=program, words=clause_of(message.text))
+            unit = next((unit for unit in map(_started_job, messages) if unit == f"{program}.service"), None)
+            return request._replace(reason=reason, sources=(message.source, *request.sources), job=unit)
+        finished.add(finished_unit_in(message))
+        if (unit := _started_job(message)) and unit not in finished:
+            sentence = Phrase("The job {unit} was running at that time.", unit=unit)
+            return request._replace(running_job=sentence, sources=(*request.sources, message.source), job=unit)
     return request
 
 
-def _lines_before(data: ClusterData, request: ShutdownRequest, booted_us: int) -> Iterator[tuple[int, Evidence]]:
-    """Yield the lines of the last minute before a shutdown with their times, routine ones such as those of cron included."""
+def _started_job(message: LogMessage) -> str | None:
+    """Return the unit that a message starts, unless it belongs to the system or the cluster."""
+    job = unit_job_in(message)
+    if job is None or job.verb != "Starting" or job.unit.startswith(_SYSTEM_UNITS):
+        return None
+    return None if "Cluster Controlled" in message.text else job.unit
+
+
+def _messages_before(data: ClusterData, node: str, request: ShutdownRequest, booted_us: int) -> list[LogMessage]:
+    """Return the jobs and announcements of the last minute before a shutdown."""
+    period = TimeRange(max(request.time_us - IMMEDIATE_SHUTDOWN_DELAY, booted_us), request.time_us)
+    messages = system_messages(
+        data, node, period, lambda line: may_report_job(line) or _REBOOT_ANNOUNCEMENT.search(line)
+    )
     stop = request.sources[0]
-    lines = data.quotes.line_range(stop.file, max(stop.line - _LINES_BEFORE, 1), stop.line)
-    dated = [(second, line) for line in lines if (second := second_of_day_in(line.text)) is not None]
-    for second, line in dated:
-        time_us = request.time_us - (dated[-1][0] - second) % DAY_S * SECOND
-        is_same_host = data.fields_of(line.text).node == data.fields_of(dated[-1][1].text).node
-        if time_us >= max(request.time_us - IMMEDIATE_SHUTDOWN_DELAY, booted_us) and is_same_host:
-            yield time_us, line
+    return [message for message in messages if not message.follows(request.time_us, {stop.file: stop.line})]
 
 
 def _shutdown_requests(

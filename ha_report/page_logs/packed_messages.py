@@ -8,7 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.logs.lines.line_map import LineMaps, in_original_lines
 from ha_report.logs.reader.merged_logs import LogReader
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.routine import UsualMessages, reports_trouble
+from ha_report.logs.reader.routine import UsualMessages
 from ha_report.masking.mask import Mask
 from ha_report.masking.masked_messages import masked_messages
 from reports.html.embedded_data import DataBlock, data_block, encode_column, time_deltas
@@ -82,7 +82,7 @@ def _writer_of(message: LogMessage, masked: LogMessage) -> str | None:
 def _mark_of(usual: UsualMessages, message: LogMessage) -> int:
     if usual.is_routine(message):
         return ROUTINE
-    return COMPLAINT if reports_trouble(message) else UNUSUAL
+    return COMPLAINT if usual.is_trouble(message) else UNUSUAL
 
 
 def _header_of(message: LogMessage) -> str | list[str]:

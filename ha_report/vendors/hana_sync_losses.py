@@ -7,11 +7,11 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import SYNC_LOSS_NOTICED
-from ha_report.evidence.said import MAX_LINES_READ
-from ha_report.evidence.voice import is_outside_cluster
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.logs.reader.merged_logs import log_reader
+from ha_report.logs.reader.message import is_outside_cluster
+from ha_report.logs.reader.node_messages import MAX_LINES_READ
 from ha_report.translation import Phrase
 from ha_report.vendors.hana_attributes import attribute_history
 from ha_report.vendors.hana_replication import HanaDatabase, HanaSite, sites_at

@@ -14,14 +14,13 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
 from ha_report.cluster.time_tolerances import COMMAND_ENDS_INSTANCE, INSTANCE_END_NOTICED
-from ha_report.evidence.said import MAX_LINES_READ, end_of_moment
-from ha_report.evidence.voice import is_outside_cluster
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.vendor_traces import is_trace_of
 from ha_report.logs.reader.merged_logs import log_reader
-from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.message import LogMessage, is_outside_cluster
+from ha_report.logs.reader.node_messages import MAX_LINES_READ, end_of_moment
 from ha_report.times import SECOND
 from ha_report.troubles.model import Trouble
 from ha_report.vendors.instances import VendorInstance, instance_of, parameters_then, processes_found_down

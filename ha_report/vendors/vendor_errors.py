@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence
-from ha_report.evidence.said import usual_shapes
+from ha_report.evidence.said import is_usual
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.reader.message import LogMessage
@@ -63,9 +63,11 @@ def error_stack(data: ClusterData, trouble: Trouble) -> list[VendorError]:
     """Return the deciding error, followed by those that give its details, such as a file and the system's reason."""
     if trouble.period is None:
         return []
-    logs, usual = instance_logs(data, trouble), usual_shapes(data, trouble, trouble.period)
+    logs = instance_logs(data, trouble)
     agent = [message for message in logs.system if message.resource == trouble.resource]
-    traces = [message for message in logs.traces if message.shape not in usual or _CODED_ERROR.search(message.text)]
+    traces = [
+        message for message in logs.traces if _CODED_ERROR.search(message.text) or not is_usual(data, trouble, message)
+    ]
     final = _coded_stack([message for message in agent if not _ON_THE_WAY.search(message.text)])
     traced = _coded_stack(traces)
     if trouble.operation == "monitor" and not any(error.words.startswith(_INTERNAL_ERRORS) for error in traced):

@@ -9,7 +9,6 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.routine import reports_trouble
 from ha_report.times import instant
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line, visible
@@ -26,6 +25,10 @@ class ShownMessage(NamedTuple):
     message: LogMessage
     is_unusual: bool
     is_cited: bool  # it has the line that --around names
+    is_trouble: bool
+    is_standing: bool  # an error that is also logged while the cluster is healthy
+    repeats: int = 0  # later messages that are folded into it
+    last_us: int | None = None  # of these
 
     @property
     def time_us(self) -> int:
@@ -58,7 +61,7 @@ def text_lines(
         if isinstance(row, Landmark):
             yield terminal.paint(f"= {time[11:23]} == {_sentence_of(row, zone, terminal)} ==", "head")
         else:
-            yield from _message_lines(row, time[11:23], terminal)
+            yield from _message_lines(row, time[11:23], zone, terminal)
 
 
 def _written_time(time_us: int, zone: tzinfo) -> str:
@@ -76,16 +79,19 @@ def _first_trouble(landmarks: Sequence[Landmark], zone: tzinfo, terminal: Termin
         yield terminal.paint(terminal.say("The first trouble below is at {time}: {what}", time=time, what=what), "head")
 
 
-def _message_lines(shown: ShownMessage, time: str, terminal: Terminal) -> Iterator[str]:
+def _message_lines(shown: ShownMessage, time: str, zone: tzinfo, terminal: Terminal) -> Iterator[str]:
     message, sign, style = shown.message, " ", "soft"
     if shown.is_cited:
         sign, style = ">", "mark"
-    elif shown.is_unusual and reports_trouble(message):
+    elif shown.is_trouble:
         sign, style = "!", _STYLES.get(str(message.level), "warning")
     elif shown.is_unusual:
         sign, style = "*", ""
     first, *rest = visible(message.text).replace("\t", " ").split("\n")
     head = f"{sign} {time} {_header(message)} {first}"
+    if shown.last_us is not None:
+        last = _written_time(shown.last_us, zone)[:19].removeprefix(_written_time(shown.time_us, zone)[:11])
+        head += "  " + terminal.say("[{count} like this, the last at {time}]", count=shown.repeats + 1, time=last)
     place = one_line(f"{message.lines[0].file}:{message.lines[0].line}")
     yield f"{terminal.paint(head, style)}  {terminal.paint(place, 'soft')}"
     for line in rest:
@@ -106,7 +112,7 @@ def _header(message: LogMessage) -> str:
 
 def json_lines(messages: Iterable[ShownMessage], zone: tzinfo) -> Iterator[str]:
     """Yield an object for each message, in ASCII, so that no control character reaches a terminal."""
-    for message, is_unusual, _ in messages:
+    for message, is_unusual, *_ in messages:
         entry = {
             "time": instant(message.time_us).astimezone(zone).isoformat(),
             "node": message.node,

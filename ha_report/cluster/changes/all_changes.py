@@ -7,6 +7,7 @@ from itertools import islice
 from ha_report.cluster.changes.machines import node_changes
 from ha_report.cluster.changes.model import (
     BOOT,
+    CHANGED,
     COMMAND,
     CONFIGURATION_KINDS,
     CONSTRAINT,
@@ -21,7 +22,12 @@ from ha_report.cluster.changes.tickets_and_dates import rule_date_changes, ticke
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.time_tolerances import COMMAND_CHANGES_CIB, LONGEST_COMMAND, NAMED_COMMAND_CHANGES_CIB
+from ha_report.cluster.time_tolerances import (
+    COMMAND_CHANGES_CIB,
+    COMMAND_CHANGES_FILE,
+    LONGEST_COMMAND,
+    NAMED_COMMAND_CHANGES_CIB,
+)
 from ha_report.history.later_recovery import end_of_set_up
 from ha_report.history.mode_switches import configuration_changes
 from ha_report.history.run_intervals import all_run_intervals
@@ -30,6 +36,10 @@ from ha_report.times import SECOND
 _CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())
 _PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split())
 _BOOT_TOOLS = frozenset({"reboot", "shutdown"})
+_ATTRIBUTE_TOOLS = frozenset(
+    "chown chgrp chmod chattr chcon setfacl restorecon".split()
+)  # they leave the content alone
+_EDITORS = frozenset("vi vim vim.basic vim.tiny nvim nano pico emacs ed joe mcedit editor sudoedit visudo".split())
 _MAX_RECENT_COMMANDS = 20  # searched for the cause of a change
 
 
@@ -84,12 +94,19 @@ def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:
         if not causes:
             merged.append(change)
             continue
-        command = next((command for command in causes if command.time_us <= change.time_us), causes[-1])
+        command = next((command for command in causes if command.time_us <= _latest_time_us(change)), causes[-1])
         linked_commands.add(command)
         sources = (*change.sources, *command.sources)
         since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
         merged.append(change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources))
     return (change for change in sorted(merged, key=lambda change: change.time_us) if change not in linked_commands)
+
+
+def _latest_time_us(change: Change) -> int:
+    """Return by when a change was made.  A file's time in whole seconds is that of the last change in that second."""
+    if change.kind == FILE and change.time_us % SECOND == 0:
+        return change.time_us + SECOND - 1
+    return change.time_us
 
 
 def _commands_before_effects(change: Change) -> int:
@@ -112,7 +129,9 @@ def _could_have_made(command: Change, change: Change) -> bool:
         return _affects_package(command.subject, words, change)
     if change.kind in (BOOT, KERNEL):
         return command.subject in _BOOT_TOOLS or words == ["systemctl", "reboot"]
-    return change.subject in words
+    if change.effect != CHANGED and command.subject in _ATTRIBUTE_TOOLS:
+        return False
+    return change.subject in words and (delay_us <= COMMAND_CHANGES_FILE or command.subject in _EDITORS)
 
 
 def _affects_package(program: str, words: Sequence[str], change: Change) -> bool:

@@ -106,13 +106,13 @@ def new_lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]
     lines = lines_of_agent(data, failure)
     if failure.operation != "start" or len(lines) <= 1:
         return lines
-    usual = _texts_of_good_starts(data, failure.resource)
+    usual = texts_of_good_starts(data, failure.resource)
     new = tuple(event for event in lines if agent_message(event) not in usual)
     return new if any(event.kind == "agent-error" for event in new) else lines
 
 
 @per_cluster
-def _texts_of_good_starts(data: ClusterData, resource: str) -> set[str]:
+def texts_of_good_starts(data: ClusterData, resource: str) -> set[str]:
     """Return an agent's messages at its good starts, also at those before the logs begin, which the collector adds."""
     texts = {
         _AGENT_LEVEL.sub("", data.fields_of(line.text).message)

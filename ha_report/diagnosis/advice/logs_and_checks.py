@@ -21,7 +21,7 @@ from ha_report.diagnosis.advice.tools_and_versions import (
     is_pacemaker_1_0,
 )
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.system_log import system_lines
+from ha_report.logs.reader.node_messages import system_lines
 from ha_report.times import instant
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import format_time

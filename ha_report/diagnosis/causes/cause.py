@@ -9,6 +9,7 @@ from ha_report.knowledge.confidence import Confidence
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import LogLevel, clarity_at_level, is_complaint, is_generic_error
+from ha_report.logs.reader.message import LogMessage
 from ha_report.results.finding import Basis, Claim, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.model import Trouble
@@ -41,6 +42,7 @@ class ProgramMessage(NamedTuple):
     text: str = ""  # the whole line
     hint: str = ""  # what the program added in a line of its own
     is_exit_message: bool = False  # the service wrote it right before it exited with an error
+    logged: LogMessage | None = None  # the message of which it is a line, if it comes from the reader
 
     @property
     def clarity(self) -> Clarity:

@@ -3,14 +3,17 @@
 The earliest is preferred, since later errors are usually consequences. A lead proves nothing, so reports only quote it.
 """
 
+from collections.abc import Iterable
+
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import OcfRc
-from ha_report.cluster.operations.failed_and_healthy_periods import baseline_period, good_periods
+from ha_report.cluster.operations.failed_and_healthy_periods import baseline_period
 from ha_report.cluster.time_tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.program_messages import messages_in, messages_of, system_messages
+from ha_report.diagnosis.causes.program_messages import messages_in, messages_of, related_messages
 from ha_report.diagnosis.causes.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.causes.symptom_match import error_class_symptom
+from ha_report.evidence.said import is_usual
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import is_harmless
 from ha_report.logs.lines.message_clarity import Clarity, clarity
@@ -21,6 +24,7 @@ from ha_report.logs.lines.message_form import (
     without_varying_numbers,
 )
 from ha_report.logs.lines.named_things import Message
+from ha_report.logs.reader.routine import baseline
 from ha_report.times import SECOND
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
@@ -63,9 +67,7 @@ def leads_of(data: ClusterData, trouble: Trouble) -> tuple[ProgramMessage, ...]:
     serious = [
         line for line in lines if _is_serious(line) and not (line in demoted_lines and line.level is LogLevel.NONE)
     ]
-    routine = set()
-    if any(line.origin is not MessageOrigin.AGENT for line in serious):
-        routine = _routine_messages(data, trouble)
+    routine = _usual_among(data, trouble, serious)
     leads_by_text: dict[str, ProgramMessage] = {}
     demoted_lines |= _unrelated_lines(data, trouble, serious)
     for line in sorted(serious, key=lambda line: _lead_sort_key(line, demoted_lines)):
@@ -108,7 +110,7 @@ def _exit_message(data: ClusterData, trouble: Trouble) -> list[ProgramMessage]:
         for line in service_lines
         if line.speaker not in ("", "systemd") and abs(line.time_us - end.time_us) <= SECOND and " " in line.words
         if not (reports_success(line.words) or _GENERIC_EXIT.match(line.words) or _is_from_similar_name(trouble, line))
-        if without_varying_numbers(line.words) not in _routine_messages(data, trouble)
+        if not _usual_among(data, trouble, [line])
     ]
     specific = [line for line in last if not _is_summary(line)]
     errors = [line for line in specific if is_complaint(line.words) or clarity(line.words) >= Clarity.REASON]
@@ -191,14 +193,10 @@ def _lead_sort_key(line: ProgramMessage, demoted_lines: set[ProgramMessage]) -> 
     )
 
 
-@per_cluster
-def _routine_messages(data: ClusterData, trouble: Trouble) -> set[str]:
-    """Return the normalized messages that were also logged during normal operation."""
-    periods = good_periods(data, trouble.failure) if trouble.failure else []
+def _usual_among(data: ClusterData, trouble: Trouble, lines: Iterable[ProgramMessage]) -> set[str]:
+    """Return the normalized words of the lines that are in the baseline; an agent or a paste may repeat them."""
     return {
-        without_varying_numbers(line.words)
-        for node, period in periods
-        for line in messages_in(data, trouble, node, period)
+        without_varying_numbers(line.words) for line in lines if line.logged and is_usual(data, trouble, line.logged)
     }
 
 
@@ -211,7 +209,7 @@ def irrelevant_messages(data: ClusterData, trouble: Trouble) -> set[str]:
         *(line for line in lines if progress and line.time_us < progress.time_us),
     }
     remaining = {without_varying_numbers(line.words) for line in lines if line not in survived_lines}
-    return _routine_messages(data, trouble) | (
+    return _usual_among(data, trouble, lines) | (
         {without_varying_numbers(line.words) for line in survived_lines} - remaining
     )
 
@@ -222,17 +220,12 @@ def concurrent_error(
     """Return a new error of another program that accompanies a lasting problem from its first report to its last."""
     if first_us is None or last_us is None or last_us - first_us < LASTING_TROUBLE:
         return None
-    periods = (
-        baseline_period(first_us),
-        *(TimeRange(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us)),
-    )
-    earlier, at_first, at_last = (system_messages(data, node, period, frozenset()) for period in periods)
-    new_messages = {without_varying_numbers(line.words) for line in at_last} - {
-        without_varying_numbers(line.words) for line in earlier
-    }
-    return next(
-        (line for line in at_first if without_varying_numbers(line.words) in new_messages and _is_serious(line)), None
-    )
+    edges = (TimeRange(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us))
+    at_first, at_last = (related_messages(data, node, period, frozenset()) for period in edges)
+    lasting = {without_varying_numbers(line.words) for line in at_last}
+    errors = (line for line in at_first if without_varying_numbers(line.words) in lasting and _is_serious(line))
+    before = [(node, baseline_period(first_us))]
+    return next((line for line in errors if line.logged and not baseline(data).has_seen_in(before, line.logged)), None)
 
 
 def has_given_up(data: ClusterData, trouble: Trouble) -> bool:

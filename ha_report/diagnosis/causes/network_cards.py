@@ -13,7 +13,7 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.causes.pasted_lines import unresolved_lines
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.system_log import system_lines
+from ha_report.logs.reader.node_messages import system_lines
 from ha_report.translation import Phrase
 
 _OFFLOAD_ADVICE = Phrase(

@@ -23,11 +23,13 @@ from ha_report.history.absences import Onset
 from ha_report.history.reboot_causes import BootEnd, ShutdownKind, panic_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.knowledge.model import CLUSTER_DAEMONS
-from ha_report.logs.lines.system_log import lines_between, without_header
+from ha_report.logs.lines.message_form import without_header
+from ha_report.logs.reader.node_messages import system_messages
+from ha_report.logs.reader.routine import is_login
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.from_lost_nodes import NodeTrouble
-from ha_report.troubles.model import Trouble
+from ha_report.troubles.model import TimeRange, Trouble
 from ha_report.wording.node_sentences import stall_duration_phrase
 from ha_report.wording.phrases import format_time
 
@@ -224,11 +226,12 @@ def suspect_of_loss(data: ClusterData, nodes: Iterable[str], time_us: int) -> Su
         "{change} {when}", change=change.sentence, when=Phrase("at {time}", time=format_time(change.time_us))
     )
     parts = [Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(data, change.sources))]
-    for _, line in lines_between(data, change.node, change.time_us, down_us):
-        fields = data.fields_of(line.text)
+    for message in system_messages(data, change.node, TimeRange(change.time_us, down_us), _NETWORK_WORDS.search):
+        line, text = message.line_texts[0]
         if (
-            fields.program not in (*CLUSTER_DAEMONS, "sudo")
-            and _NETWORK_WORDS.search(fields.message)
+            message.program not in (*CLUSTER_DAEMONS, "sudo")
+            and _NETWORK_WORDS.search(text)
+            and not is_login(message)
             and len(parts) == 1
         ):
             parts.append(

@@ -3,8 +3,7 @@
 import posixpath
 import re
 from collections.abc import Iterable, Iterator
-from itertools import compress, groupby
-from operator import attrgetter, itemgetter
+from itertools import groupby
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
@@ -13,6 +12,7 @@ from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
 from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
+from ha_report.cluster.operations.failed_and_healthy_periods import texts_of_good_starts
 from ha_report.cluster.operations.folded_failures import (
     agent_message,
     failures,
@@ -30,25 +30,28 @@ from ha_report.diagnosis.causes.pasted_lines import (
     unresolved_lines,
 )
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.said import collected_lines, in_own_logs
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import (
     LogLevel,
-    are_informative,
     bare_message,
     clause_of,
     is_complaint,
     is_generic_error,
+    is_informative,
     level_of,
     without_varying_numbers,
 )
-from ha_report.logs.lines.service_logs import errors_in_service_log, service_log_between
-from ha_report.logs.lines.system_log import hosts_near, lines_between
+from ha_report.logs.lines.message_gist import is_stack_frame
+from ha_report.logs.lines.quotes import is_routine
 from ha_report.logs.lines.timestamps import stamp_of, stamps_of
-from ha_report.logs.lines.whole_messages import is_stack_frame, whole_messages
+from ha_report.logs.reader.continuations import statements_in
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
-from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.log_text import few_repeats
+from ha_report.logs.reader.message import LogMessage, is_outside_cluster
+from ha_report.logs.reader.node_messages import system_messages
 from ha_report.times import SECOND
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
@@ -61,6 +64,7 @@ _PID_FILE = lazy_compile(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it be
 _MAX_UNCUT_LENGTH = 200  # characters that `bare_message` leaves whole
 _LINES_ABOVE, _ABOVE_S = 60, 30  # searched above a daemon's message, in the same file
 _LINES_OF_INFO = 2
+_MAX_REPEATS = 20  # of another program's line, that are parsed
 _KINDS_WITH_LOG_TIME = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # their time, if any, comes from a log
 # Event kinds whose meaning the rules do not know.
 _UNINTERPRETED_KINDS = ("unexplained", "daemon-warning", "agent-error", "agent-warning", "agent-output")
@@ -91,7 +95,7 @@ def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage
     """Return the passage that the service said, and then what systemd, the kernel and other programs logged."""
     if trouble.period is None:
         return []
-    others = system_messages(data, trouble.node, trouble.period, trouble.speakers)
+    others = related_messages(data, trouble.node, trouble.period, trouble.speakers)
     if trouble.failure is None:
         return others
     ignored = {"systemd", *_optional_commands(data, trouble)}
@@ -123,14 +127,20 @@ def _optional_commands(data: ClusterData, trouble: Trouble) -> set[str]:
     return optional - needed
 
 
-def _lines_of(message: LogMessage, period: TimeRange) -> Iterator[tuple[ProgramMessage, str]]:
+def _lines_of(
+    message: LogMessage, period: TimeRange, origin: MessageOrigin = MessageOrigin.SERVICE
+) -> Iterator[tuple[ProgramMessage, str]]:
     speaker = message.origin if message.origin and message.origin.startswith("/") else message.program or ""
     time_us = (message.time_us or period.end_us) // SECOND * SECOND
-    for line, text in zip(message.lines, message.text.split("\n", len(message.lines) - 1), strict=False):
-        said = _program_message(line, text.strip(), MessageOrigin.SERVICE, speaker, time_us)
+    for line, text in message.line_texts:
+        said = _program_message(line, text, origin, speaker, time_us)._replace(logged=message)
+        if speaker in CLUSTER_DAEMONS:
+            said = said._replace(words=bare_message(said.words))
+        elif origin is MessageOrigin.BYSTANDER:
+            said = said._replace(words=said.words.removeprefix(f"{speaker}: "))
         if said.level is LogLevel.NONE and message.level:
             said = said._replace(level=_LEVELS.get(message.level, LogLevel.LOW))
-        yield said, text.strip()
+        yield said, text
 
 
 def _start_output(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
@@ -143,7 +153,8 @@ def _start_output(data: ClusterData, trouble: Trouble, node: str | None, period:
         if event.writer == node and not is_noise(event)
     )
     own = (event for event in output if event.operation == "start" and event.base_resource == trouble.resource)
-    return [line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type) for line in _agent_messages(own)]
+    new = (event for event in own if agent_message(event) not in texts_of_good_starts(data, trouble.resource))
+    return [line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type) for line in _agent_messages(new)]
 
 
 def messages_in(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
@@ -151,43 +162,36 @@ def messages_in(data: ClusterData, trouble: Trouble, node: str | None, period: T
     return [
         *_own_log_messages(data, trouble, node, period),
         *_start_output(data, trouble, node, period),
-        *system_messages(data, node, period, trouble.speakers),
+        *related_messages(data, node, period, trouble.speakers),
     ]
 
 
 def _own_log_messages(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
-    logged = service_log_between(data, trouble, node, period.begin_us - SECOND, period.end_us)
-    return _merge_multiline(
-        (_program_message(line, line.text, MessageOrigin.SERVICE, path, at), line.text) for at, path, line in logged
-    )
+    logged = in_own_logs(data, trouble, node, period._replace(begin_us=period.begin_us - SECOND))
+    return _merge_multiline(line for message in logged for line in _lines_of(message, period))
 
 
-@per_cluster  # the failures of a resource share its good periods
-def system_messages(
+@per_cluster
+def related_messages(
     data: ClusterData, node: str | None, period: TimeRange, names: frozenset[str]
 ) -> list[ProgramMessage]:
     """Return the system log's messages, except from the cluster and its agents. `names` identify the service.
 
     Uninformative lines of other programs are skipped, since they make up most of a busy log.
     """
-    messages, hosts = [], hosts_near(data, node, period)
-    for time_us, line in _lines_worth_parsing(lines_between(data, node, *period), names):
-        fields = data.fields_of(line.text)
-        if fields.program is None or fields.resource or fields.node not in hosts:
-            continue
-        if (origin := _origin(data, names, fields.program, fields.message)) is not None:
-            messages.append((_program_message(line, fields.message, origin, fields.program, time_us), fields.message))
-    return _merge_multiline(messages)
-
-
-def _lines_worth_parsing(lines: list[tuple[int, Evidence]], names: frozenset[str]) -> Iterator[tuple[int, Evidence]]:
-    """Return the lines that are informative or mention one of `names`. They are filtered in bulk, for speed."""
-    texts = [*map(attrgetter("text"), map(itemgetter(1), lines))]
-    if not names:
-        return compress(lines, are_informative(texts))
     naming = re.compile(rf"(?:{'|'.join(map(re.escape, sorted(names)))})d?(?![a-z])")
-    mentions = map(naming.search, map(str.lower, texts))
-    return compress(lines, map(any, zip(are_informative(texts), mentions, strict=True)))
+    is_new, is_daemon = few_repeats(_MAX_REPEATS), not names.isdisjoint(CLUSTER_DAEMONS)
+
+    def is_wanted(line: str) -> bool:
+        is_telling = (names and naming.search(line.lower())) or (is_informative(line) and is_new(line))
+        return bool(is_telling) and (is_daemon or is_outside_cluster(line)) and not is_routine(line)
+
+    lines: list[tuple[ProgramMessage, str]] = []
+    for message in system_messages(data, node, period, is_wanted):
+        origin = _origin(data, names, message.program, message.text) if message.program else None
+        if origin is not None and not message.resource:
+            lines += _lines_of(message, period, origin)
+    return _merge_multiline(lines)
 
 
 def _merge_multiline(lines: Iterable[tuple[ProgramMessage, str]]) -> list[ProgramMessage]:
@@ -201,9 +205,7 @@ def _merge_multiline(lines: Iterable[tuple[ProgramMessage, str]]) -> list[Progra
         if origin is not MessageOrigin.SERVICE or speaker in CLUSTER_DAEMONS:
             merged_lines += statements
             continue
-        for merged in whole_messages(
-            [(line.text, message) for line, message in zip(statements, messages, strict=True)]
-        ):
+        for merged in statements_in([(line.text, message) for line, message in zip(statements, messages, strict=True)]):
             level = statements[merged.line_indexes[0]].level
             if merged.is_exception and level is LogLevel.NONE:
                 level = LogLevel.ERROR
@@ -303,7 +305,7 @@ def _collected_errors(data: ClusterData, trouble: Trouble, logged: list[ProgramM
     """Yield the errors from the configuration test and the unit status that were collected later."""
     has_passage = any(line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in logged)
     messages, optional = [], _optional_commands(data, trouble)
-    for line in errors_in_service_log(data, trouble, with_logs=trouble.time_us is None):
+    for line, message in collected_lines(data, trouble):
         fields = data.fields_of(line.text)
         is_from_journal = fields.program and fields.node
         if is_from_journal and (
@@ -311,7 +313,8 @@ def _collected_errors(data: ClusterData, trouble: Trouble, logged: list[ProgramM
         ):
             continue  # the passage has it, unless it is routine or of another attempt
         text = fields.message if is_from_journal else line.text
-        messages.append((_program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or 0), text))
+        error = _program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or 0)
+        messages.append((error._replace(logged=message), text))
     error_sources = {line.source for line, text in messages if clarity(text) >= Clarity.TROUBLE}
     yield from (line for line in _merge_multiline(messages) if line.source in error_sources)
 

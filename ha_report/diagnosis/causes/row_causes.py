@@ -37,9 +37,9 @@ from ha_report.knowledge.base import needs_service
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, RULED_OUT
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS, Advice, CandidateCause, CommandStep, Step, Symptom
 from ha_report.logs.lines.message_clarity import Clarity, clarity
-from ha_report.logs.lines.message_form import clause_of
+from ha_report.logs.lines.message_form import clause_of, without_header
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.logs.lines.system_log import system_lines, without_header
+from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.from_failures import UNKNOWN_FENCE_AGENT

@@ -12,7 +12,7 @@ from ha_report.diagnosis.causes.cause import Cause, MessageOrigin, ProgramMessag
 from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_form import LogLevel
-from ha_report.logs.lines.system_log import lines_between
+from ha_report.logs.reader.node_messages import system_messages
 from ha_report.times import SECOND
 from ha_report.troubles.model import Trouble
 
@@ -60,9 +60,12 @@ def _ends_of_unit(data: ClusterData, trouble: Trouble) -> Iterator[ServiceEnd]:
         return
     results = dict(sorted(trouble.failure.first.sources, reverse=True))
     stopping = rf": Stopping (?:{re.escape(unit)} |Cluster Controlled {re.escape(trouble.agent_type)}\.)"
-    for time_us, line in lines_between(data, trouble.node, *trouble.period):
-        source = Source(line.file, line.line)
-        is_earlier = line.line < results.get(line.file, 0) or time_us + SECOND <= trouble.period.end_us
+    for message in system_messages(
+        data, trouble.node, trouble.period, lambda line: unit in line or "Stopping " in line
+    ):
+        time_us, source, line = message.second_us, message.source, message.quoted_lines[0]
+        is_above = any(number < results.get(file, 0) for file, number in (source, *message.twins))
+        is_earlier = is_above or time_us + SECOND <= trouble.period.end_us
         if f" {unit}: " in line.text and (ended := _PROCESS_ENDED.search(line.text)):
             ended_by = EndedBy.ERROR if ended[1] else EndedBy.SIGNAL
             yield ServiceEnd(ended_by, time_us, source, ended[1] or ended[2])

@@ -11,11 +11,11 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind, MessageOrigin, Pr
 from ha_report.diagnosis.causes.quotations import Testimony
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom, symptom_in_messages
 from ha_report.evidence.activities import Activity, activities_before, was_running
-from ha_report.evidence.said import end_of_moment
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS
 from ha_report.logs.lines.message_form import LogLevel, clause_of
 from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.node_messages import end_of_moment
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.model import Trouble

@@ -16,10 +16,10 @@ from ha_report.cluster.model.core import base_name, has_name
 from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
 from ha_report.cluster.time_tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
 from ha_report.diagnosis.causes.preceding_events import onset_of
-from ha_report.evidence.said import end_of_moment
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN
+from ha_report.logs.reader.node_messages import end_of_moment
 from ha_report.placement.cib.values import is_true
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.times import SECOND, microseconds

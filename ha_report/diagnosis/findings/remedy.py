@@ -14,7 +14,7 @@ from ha_report.diagnosis.advice.logs_and_checks import has_log
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.symptom_match import classify_message, subjects_of
 from ha_report.logs.lines.message_clarity import Clarity
-from ha_report.logs.lines.whole_messages import advice_in
+from ha_report.logs.lines.message_gist import advice_in
 from ha_report.results.finding import Basis, Finding
 from ha_report.translation import Phrase
 from ha_report.troubles.model import Trouble

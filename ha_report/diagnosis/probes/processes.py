@@ -9,15 +9,16 @@ from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.lock_holders import held_locks
 from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.time_tolerances import ACTIVITY_LOOK_BACK
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.evidence.voice import voice_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.named_things import Error
-from ha_report.logs.lines.system_log import lines_up_to
-from ha_report.logs.reader.merged_logs import log_reader
+from ha_report.logs.reader.node_messages import system_messages
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TimeRange
 from ha_report.wording.phrases import format_time
 
 _KILL = lazy_compile(r"(?:\S*/)?kill (?!-0 |-(?:SIG)?(?:CONT|HUP|USR\d) )")
@@ -73,9 +74,5 @@ def _line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], failed_us: int) ->
     if not (numbers := "|".join(pids)):
         return None
     pattern = re.compile(rf"\[(?:{numbers})\]: |(?:process|PID:?) (?:{numbers})\b")
-    lines = (line for _, line in lines_up_to(data, inquiry.node, failed_us) if pattern.search(line.text))
-    reader = log_reader(data)
-    for line in lines:
-        if line.file in reader.logs and voice.wrote(reader.message_of([line], failed_us)):
-            return Source(line.file, line.line)
-    return None
+    messages = system_messages(data, inquiry.node, TimeRange(failed_us - ACTIVITY_LOOK_BACK, failed_us), pattern.search)
+    return next((message.source for message in messages if voice.wrote(message)), None)

@@ -35,7 +35,8 @@ from ha_report.diagnosis.probes.software import UNIT_MISSING, probe_account, pro
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import resource_location
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.logs.lines.system_log import system_lines, without_header
+from ha_report.logs.lines.message_form import without_header
+from ha_report.logs.reader.node_messages import system_lines
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed

@@ -17,7 +17,7 @@ from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.logs.lines.system_log import system_lines
+from ha_report.logs.reader.node_messages import system_lines
 from ha_report.translation import Phrase
 
 _DENIED = lazy_compile(r'avc: +denied +\{ (?P<access>[^}]{1,200}) \}(?!.*permissive=1)|apparmor="DENIED"')

@@ -3,6 +3,7 @@
 from enum import IntEnum
 from functools import lru_cache
 
+from ha_report.cluster.model.core import Evidence
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_clarity import (
     Clarity,
@@ -15,6 +16,8 @@ from ha_report.wording.phrases import join_escaped_lines
 
 _MAX_CLAUSE_LENGTH, _MAX_BARE_LENGTH = 300, 200  # characters of a quotation, and of one in a title
 _MAX_SEARCHED_LENGTH = 2048  # characters of a message
+_MAX_LINE_LENGTH = 160  # characters of a line that a sentence quotes
+_TIME_AND_HOST = lazy_compile(r"^.*?\d\d:\d\d:\d\d\S*\s+\S+\s+")
 # What programs put before a message: a date and a time in any order, then process, level and module.
 _TIMESTAMP = lazy_compile(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?[:|]?\s+")  # fmt: skip
 _TAGS = lazy_compile(r"^(?:\[(?!/[^\]]{0,40}:\d)[^\]]{0,40}\]:?\s+|[IWEF]\d{4} [\d:.]{15} +\d+ \S{1,60}\] |\d{8}T[\d.]{6,16} |[\dA-F]{16}:(?=error:)|LOG\d\[\w+\]: |\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |[a-z]+\d\| |1\d{9}: |\(\w+\.c[.:]\d+\) |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|SEVERE|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
@@ -175,12 +178,9 @@ def reports_success(message: str) -> bool:
     return _SUCCESS.search(message) is not None and not _SHUTDOWN_WORD.search(message) and not is_complaint(message)
 
 
-def are_informative(lines: list[str]) -> list[bool]:
-    """Say for each line whether it reports a success or a problem, judged by its level or else its words."""
-    return [
-        _is_informative(line[:_MAX_SEARCHED_LENGTH].encode("ascii", "replace").translate(None, b"0123456789"))
-        for line in lines
-    ]
+def is_informative(line: str) -> bool:
+    """Say whether a line reports a success or a problem, judged by its level or else its words."""
+    return _is_informative(line[:_MAX_SEARCHED_LENGTH].encode("ascii", "replace").translate(None, b"0123456789"))
 
 
 @lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
@@ -213,3 +213,8 @@ def is_mentioned(message: str, *known: str) -> bool:
     """Say whether the `known` texts have all words of a message."""
     text = " ".join(known).lower()
     return all(word in text for word in _WORD.findall(bare_message(message).lower()))
+
+
+def without_header(line: Evidence) -> str:
+    """Return a log line without its header."""
+    return _TIME_AND_HOST.sub("", line.text).strip().rstrip(".")[:_MAX_LINE_LENGTH]

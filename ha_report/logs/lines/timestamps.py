@@ -11,7 +11,6 @@ from ha_report.troubles.model import Trouble
 
 DAY_S = 86400
 _HEADER_LENGTH = 80  # characters
-_DATE_AND_HOUR_LENGTH = len("Nov 23 02")  # at their shortest
 _CLOCK = lazy_compile(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
 _EPOCH = lazy_compile(r"\[?(1\d{9})(?:\.\d+)?[\]: ]")
 _TIME_OF_DAY = lazy_compile(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
@@ -53,20 +52,6 @@ def _month_and_day(text: str) -> tuple[int, int] | None:
     if not month:
         return None
     return month, int(date["day"] or date["day_2"] or date["day_3"])
-
-
-def are_days_apart(line: str, other_line: str) -> bool:
-    """Say whether two lines with nearly the same time of day have dates that differ, as those of a nightly job do."""
-    up_to_hour = line.partition(":")[0]
-    if len(up_to_hour) >= _DATE_AND_HOUR_LENGTH and up_to_hour[-1].isdigit() and other_line.startswith(up_to_hour):
-        return False
-    first, second = stamp_of(line), stamp_of(other_line)
-    if not (first and first.day and second and second.day):
-        return False
-    if abs(first.second - second.second) <= DAY_S // 2:
-        return first.day != second.day
-    (_, morning), (_, (month, day)) = sorted([(first.second, first.day), (second.second, second.day)])
-    return morning not in ((month, day + 1), (month % 12 + 1, 1))  # midnight lies between them
 
 
 def stamps_of(data: ClusterData, trouble: Trouble) -> list[PartialTimestamp]:

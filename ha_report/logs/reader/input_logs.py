@@ -1,11 +1,13 @@
 """Finds the logs among the inputs, and opens each when it is first needed, with the offsets that the scanner has noted."""
 
-from collections import defaultdict
+import shutil
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterator
 from datetime import datetime, timezone
 from functools import cache, partial
-from itertools import pairwise, takewhile
+from itertools import accumulate, pairwise, takewhile
 from pathlib import Path
+from tempfile import gettempdir
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
@@ -13,9 +15,10 @@ from ha_report.cluster.model.core import PARTLY_READ, Event, InputFile
 from ha_report.cluster.time_tolerances import AROUND_WINDOW
 from ha_report.files.compression import is_compressed
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.files.service_log_paths import SERVICE_LOG_PATHS
 from ha_report.files.vendor_traces import is_vendor_trace, may_hold_traces
-from ha_report.logs.lines.quotes import LineOffsets
-from ha_report.logs.reader.line_times import LineTimes, overlaps
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH, LineOffsets
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE, LineTimes, overlaps
 from ha_report.logs.reader.text_file import (
     TextFile,
     TextPage,
@@ -26,7 +29,9 @@ from ha_report.logs.reader.text_file import (
 )
 from ha_report.times import microseconds
 
-MAX_UNPACKED_BYTES = 32 << 20  # of a compressed log that a report unpacks a second time
+ALWAYS_UNPACKED_BYTES = 32 << 20  # of a compressed log; a larger one needs room in the temporary directory
+_KNOWN_LOG_PATH = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" in row.regex))
+_KNOWN_LOG_NAME = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" not in row.regex))
 _NAME_OF_A_LOG = lazy_compile(r"/(?:logs?|trace)/|(?:log|\.out|\.err|\.trc)(?:[.-]\d+)*(?:\.\w{2,3})?$")
 
 
@@ -38,6 +43,7 @@ class InputLog(NamedTuple):
     writers: frozenset[str | None] = frozenset()  # empty: any node may have written to it
     span: tuple[int, int] | None = None  # None: it may have lines of any time
     is_partial: bool = False  # only the lines around its events are at hand
+    is_of_services: bool = False  # a known service's own log, or the collector's excerpts of such logs
 
     @classmethod
     def of(cls, times: LineTimes) -> "InputLog":
@@ -51,29 +57,74 @@ class InputLog(NamedTuple):
         return self.span is None or overlaps(self.span, period)
 
 
-def input_logs(data: ClusterData, *, unpacks_all: bool) -> list[InputLog]:
+@per_cluster
+def input_logs(data: ClusterData) -> list[InputLog]:
     """Return the inputs that are logs, also those of programs that ha-report does not know."""
     logs = []
+    for entry, path in _readable_inputs(data):
+        is_of_service = _may_be_service_log(entry.path)
+        if is_known_log(entry) or is_of_service or _NAME_OF_A_LOG.search(entry.path):
+            log = _input_log(data, entry, path)
+            if is_known_log(entry) or log.open().has_dated_lines or (is_of_service and log.open().ends_with_time):
+                logs.append(log)
+    return logs
+
+
+def job_lists(data: ClusterData) -> list[InputLog]:
+    """Return cron's own logs, and the collector's lists of jobs, whose lines are shortened copies."""
+    return [
+        _input_log(data, entry, path)
+        for entry, path in _readable_inputs(data)
+        if entry.format == "system-jobs" or entry.path.rpartition("/")[2] in ("cron", "cron.log")
+    ]
+
+
+def _readable_inputs(data: ClusterData) -> Iterator[tuple[InputFile, Path]]:
     for entry in data.inputs:
         path = data.quotes.path_of(entry.path)
-        is_readable = entry.skipped is None or entry.skipped.startswith(PARTLY_READ)
-        if path is None or not is_readable or not (is_known_log(entry) or _NAME_OF_A_LOG.search(entry.path)):
-            continue
-        is_packed = data.quotes.is_compressed(entry.path)
-        is_partial = is_packed and entry.bytes > MAX_UNPACKED_BYTES and not unpacks_all
-        writers = {event.writer for event in _events_by_file(data)[entry.path]}
-        log = InputLog(
-            name=entry.path,
-            open=cache(partial(_open, data, entry, path, is_partial=is_partial)),
-            writers=frozenset(filter(None, (entry.node, *writers))),
-            span=_span_of(entry) if is_packed else None,
-            is_partial=is_partial,
-        )
-        if is_vendor_trace(entry.path):
-            log = log._replace(writers=frozenset())  # its storage may be shared
-        if is_known_log(entry) or log.open().has_dated_lines:
-            logs.append(log)
-    return logs
+        if path is not None and (entry.skipped is None or entry.skipped.startswith(PARTLY_READ)):
+            yield entry, path
+
+
+def _input_log(data: ClusterData, entry: InputFile, path: Path) -> InputLog:
+    is_packed, is_partial = data.quotes.is_compressed(entry.path), entry.path in _too_large_to_unpack(data)
+    writers = {entry.node, *(event.writer for event in _events_by_file(data)[entry.path])}
+    if is_vendor_trace(entry.path):
+        writers.clear()  # its storage may be shared
+    return InputLog(
+        name=entry.path,
+        open=cache(partial(_open, data, entry, path, is_partial=is_partial)),
+        writers=frozenset(filter(None, writers)),
+        span=_span_of(entry) if is_packed else None,
+        is_partial=is_partial,
+        is_of_services=_may_be_service_log(entry.path),
+    )
+
+
+@per_cluster
+def _too_large_to_unpack(data: ClusterData) -> set[str]:
+    """Return the largest compressed logs, as far as they would fill over half of the free temporary space."""
+    packed = sorted(
+        (entry.bytes, entry.path)
+        for entry, path in _readable_inputs(data)
+        if entry.bytes > ALWAYS_UNPACKED_BYTES and is_compressed(path)
+    )
+    room = _free_temporary_bytes() // 2 if packed else 0
+    totals = accumulate(size for size, _ in packed)
+    return {name for (_, name), total in zip(packed, totals, strict=True) if total > room}
+
+
+def _free_temporary_bytes() -> int:
+    try:
+        return shutil.disk_usage(gettempdir()).free
+    except (OSError, AttributeError):  # not every platform can tell
+        return 0
+
+
+def _may_be_service_log(file: str) -> bool:
+    """Say whether a file can be a service's log, by the end of its path: a bundle may be named after the service, too."""
+    name = file.rpartition("/log/" if "/log/" in file else "/")[2]
+    return file.endswith(SERVICE_LOGS_FILE) or bool(_KNOWN_LOG_PATH.search(file) or _KNOWN_LOG_NAME.search(name))
 
 
 def is_known_log(entry: InputFile) -> bool:
@@ -86,7 +137,18 @@ def line_times_of(data: ClusterData, file: TextFile, name: str) -> LineTimes:
     events = [(event.line, event.time_us) for event in _events_by_file(data)[name] if event.time_us is not None]
     times = LineTimes(file, sorted(events), data.zone, end_of_logs(data))
     times.writer_of_trace = partial(_writer_of_trace, data, file.node)
+    times.node_of_host = _nodes_by_host(data, file, name)
     return times
+
+
+def _nodes_by_host(data: ClusterData, file: TextFile, name: str) -> dict[str | None, str]:
+    """Return the node behind each host name in a log's events.  The two names need not resemble each other."""
+    lines = {event.writer: event.line for event in _events_by_file(data)[name] if 0 < event.line <= file.length}
+    hosts = {
+        node: data.fields_of(file.line_of_event(line)[:MAX_QUOTE_LENGTH]).node for node, line in lines.items() if node
+    }
+    counts = Counter(hosts.values())
+    return {host: node for node, host in hosts.items() if host and counts[host] == 1}
 
 
 def _writer_of_trace(data: ClusterData, holder: str | None, path: str, time_us: int) -> str | None:
@@ -120,6 +182,7 @@ def _open(data: ClusterData, entry: InputFile, path: Path, *, is_partial: bool) 
     try:
         if is_partial:
             file.pages = [page_in_memory(first, text) for first, text in offsets.kept.chunks()]
+            file.remarks.append("only the lines around its events are read; set TMPDIR to a directory with more room")
         elif offsets.checkpoints:
             file.pages = list(_pages_between_checkpoints(path, offsets))
             file.offsets = offsets

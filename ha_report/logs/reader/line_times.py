@@ -70,6 +70,7 @@ class LineTimes:
         self._may_hold_traces = may_hold_traces(file.name)
         self._trace_in = cache(self._open_trace)
         self.writer_of_trace: Callable[[str, int], str | None] = lambda _path, _time_us: file.node
+        self.node_of_host: dict[str | None, str] = {}
 
     @cached_property
     def has_dated_lines(self) -> bool:
@@ -79,6 +80,11 @@ class LineTimes:
         stamps = (stamp_of(head) for head in heads if "<" not in head[: _HEAD_LENGTH // 2])
         dated = sum(1 for stamp in stamps if stamp and stamp.day)
         return dated > 1 and dated * 4 >= len(heads)
+
+    @property
+    def ends_with_time(self) -> bool:
+        """Whether one of the last lines has a time."""
+        return self._first_time(range(self.file.length, 0, -1)) is not None
 
     @cached_property
     def sections(self) -> list[LogSpan]:

@@ -9,28 +9,29 @@ from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.model.core import Evidence, LineFields
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.logs.reader.continuations import PROCESS_TAG, continues_behind_header
 from ha_report.logs.reader.line_times import LineTimes, Trace
 from ha_report.logs.reader.message import LogMessage, is_cluster_program, text_and_level
-from ha_report.times import SECOND
 
 LineFilter = Callable[[str], object]  # says whether a message is wanted, given its first line
 MAX_MESSAGE_LINES = 500  # further lines make another message
 _MAX_SEARCHED_LINES = 4096
-_TAG = lazy_compile(r" ([^\s\[]{1,80})\[\d+\]: ")
-# What follows the header in the later lines of a stack trace or a report.
-_CONTINUES = lazy_compile(r"\]: (?:[ \t]|#011|Caused by: |[\w$.]+(?:Error|Exception)(?::|$))")
 # Most lines of a system log: no agent, and no level.  systemd logs as "(name)" before it runs a unit's program.
 _PLAIN_LINE = lazy_compile(
     r"(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* (?P<host>[\w.-]+) (?P<program>\w[\w./-]*|\(\S+\))"
     r"(?:(?<=\))(?:\[\d+\])?: |\[\d+\]: (?![\s<]|[A-Za-z]+ ?:|\[\d*\]:))"
 )
-_PADDING_PROGRAMS = ("sbd", "sudo")  # like the cluster and its agents, they indent the first word of any message
 _LOCALHOST = "localhost"
 
 
 def short_host(name: str) -> str:
     """Return what the spellings of a host's name have in common."""
     return name if name[:1].isdigit() else name.partition(".")[0].lower()
+
+
+def tag_of(line: str) -> str:
+    """Guess quickly which program wrote a line of a system log."""
+    return line.partition(": ")[0].rpartition(" ")[2].partition("[")[0]
 
 
 def few_repeats(most: int) -> LineFilter:
@@ -65,7 +66,7 @@ class MessageParser:
             if not (is_inside or period.holds(log.written_time(number))) or (wanted and not wanted(text)):
                 continue
             time_us = log.written_time(number)
-            if time_us is None or not period.holds(time_us) or _continues_behind_header(log, number, text):
+            if time_us is None or not period.holds(time_us) or continues_behind_header(log, number, text):
                 continue
             for lines in self._lines_from(log, Evidence(log.file.name, number, text)):
                 message = self.message_of(log, time_us, lines)
@@ -77,7 +78,7 @@ class MessageParser:
         lines = [first]
         for number in range(first.line + 1, log.section_at(first.line).numbers.stop):
             text, has_time = log.file.line(number), log.written_time(number) is not None
-            if has_time and not _continues_behind_header(log, number, text):
+            if has_time and not continues_behind_header(log, number, text):
                 break
             if not text.strip() or text.startswith("-- "):  # journalctl's remarks
                 continue
@@ -125,6 +126,8 @@ class MessageParser:
         return fields._replace(message=after_header(line, fields))
 
     def _node_of(self, log: LineTimes, host: str | None) -> str | None:
+        if host in log.node_of_host:
+            return log.node_of_host[host]
         if host is None or host in self.nodes.values():
             return host
         name = short_host(host)
@@ -152,12 +155,12 @@ def may_have_words(log: LineTimes, numbers: range, words: Sequence[str]) -> bool
     text, after = "\n".join(log.file.lines(numbers)).lower(), numbers.stop
     if any(word in text for word in words):
         return True
-    return log.written_time(after) is None or _continues_behind_header(log, after, log.file.line(after))
+    return log.written_time(after) is None or continues_behind_header(log, after, log.file.line(after))
 
 
 def after_header(line: str, fields: LineFields) -> str:
     """Return the message of a line, with a label such as "bind:" that the parser of headers takes for a level."""
-    tag = None if fields.level else _TAG.search(line, 0, MAX_QUOTE_LENGTH)
+    tag = None if fields.level else PROCESS_TAG.search(line, 0, MAX_QUOTE_LENGTH)
     if tag and tag[1] == fields.program:
         return line[tag.end() :].strip()
     if len(line) > MAX_QUOTE_LENGTH:
@@ -166,18 +169,5 @@ def after_header(line: str, fields: LineFields) -> str:
 
 
 def _continuation(line: str) -> str:
-    tag = None if line[0].isspace() else _TAG.search(line, 0, MAX_QUOTE_LENGTH)
+    tag = None if line[0].isspace() else PROCESS_TAG.search(line, 0, MAX_QUOTE_LENGTH)
     return line[tag.end() :].rstrip() if tag else line.strip()
-
-
-def _continues_behind_header(log: LineTimes, number: int, text: str) -> bool:
-    """Say whether a line of a system log continues what the same process wrote in the line above."""
-    if number == 1 or not _CONTINUES.match(text, text.find("]: "), MAX_QUOTE_LENGTH):
-        return False
-    tag = _TAG.search(text, 0, MAX_QUOTE_LENGTH)
-    if tag is None or is_cluster_program(tag[1]) or tag[1].endswith(")") or tag[1] in _PADDING_PROGRAMS:
-        return False
-    above_us, time_us = log.written_time(number - 1), log.written_time(number)
-    if above_us is None or time_us is None:
-        return False
-    return tag[0] in log.file.line(number - 1) and abs(time_us - above_us) <= SECOND

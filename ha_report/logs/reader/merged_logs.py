@@ -5,6 +5,7 @@ top is halved, or read if it is short.  So a period is found by bisection, also 
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from functools import lru_cache
 from heapq import heappop, heappush
 from itertools import count
 from math import inf
@@ -57,6 +58,7 @@ class LogReader:
         self._parser = MessageParser(fields_of, {short_host(node): node for node in nodes})
         self._opened: dict[str, LineTimes] = {}
         self._disorder_us = disorder_us
+        self._dated_parts = lru_cache(maxsize=1024)(self._cut)  # many questions are asked about one period
 
     def messages(
         self,
@@ -65,6 +67,7 @@ class LogReader:
         *,
         files: Collection[str] | None = None,
         wanted: LineFilter | None = None,
+        own_logs: Callable[[str], bool] = bool,
         near_words: Sequence[str] = (),
         backwards: bool = False,
         most_lines: float = inf,
@@ -72,15 +75,20 @@ class LogReader:
         """Yield the messages of a period in order of time, each once.  Lines are read as they are asked for.
 
         `wanted` sees the first line of a message before it is parsed, which makes it cheaper than a later filter.
-        It is not asked about the lines of a service's own log, which do not name their program.
+        It is not asked about the lines of a service's own log, which do not name their program; `own_logs` chooses
+        such logs by their paths.
         With `near_words`, which are in lower case, stretches of a log that have none of them are passed over.
         Reading ends after about `most_lines`, wanted or not.
         """
         logs = [log for log in self.logs.values() if (files is None or log.name in files) and log.covers(period, nodes)]
         self._opened |= {log.name: log.open() for log in logs}
-        messages = self._in_order(
-            [log.open() for log in logs], period, wanted, near_words, -1 if backwards else 1, most_lines
+        sections = (
+            _Range(times, numbers)
+            for times in (log.open() for log in logs)
+            for numbers, origin in times.sections_in(period)
+            if not times.is_of_one_service(numbers.start) or own_logs(origin or times.file.name)
         )
+        messages = self._in_order(sections, period, wanted, near_words, -1 if backwards else 1, most_lines)
         of_nodes = (message for message in messages if not nodes or message.node in nodes)
         return without_twins(of_nodes, backwards=backwards)
 
@@ -113,7 +121,7 @@ class LogReader:
 
     def _in_order(
         self,
-        logs: Iterable[LineTimes],
+        sections: Iterable[_Range],
         period: Window,
         wanted: LineFilter | None,
         words: Sequence[str],
@@ -128,9 +136,8 @@ class LogReader:
                 earliest = min(direction * span[0], direction * span[1])
                 heappush(heap, (earliest, -next(serial), _Range(log, part)))
 
-        for log in logs:
-            for section in log.sections_in(period):
-                add(log, section.numbers, _FIRST_RANGES)
+        for section in sections:
+            add(section.log, section.numbers, _FIRST_RANGES)
         while heap:
             entry = heappop(heap)[2]
             if isinstance(entry, LogMessage):
@@ -146,24 +153,25 @@ class LogReader:
         self, period: Window, log: LineTimes, numbers: range, parts: int, words: Sequence[str]
     ) -> Iterator[tuple[range, tuple[float, float]]]:
         """Cut a range into `parts`, and yield those that may have lines of a period, each with the bounds of its times."""
-        size = max(len(numbers) // parts + 1, _SHORT_RANGE // 2)
-        for part in log.file.cut(numbers, size):
-            span = log.span_of(part, self._disorder_us)
+        for part, span in self._dated_parts(log, numbers, parts):
             if (span is None or overlaps(span, period)) and may_have_words(log, part, words):
                 yield part, span or (-inf, inf)
+
+    def _cut(self, log: LineTimes, numbers: range, parts: int) -> list[tuple[range, tuple[int, int] | None]]:
+        size = max(len(numbers) // parts + 1, _SHORT_RANGE // 2)
+        return [(part, log.span_of(part, self._disorder_us)) for part in log.file.cut(numbers, size)]
 
 
 @per_cluster
 def log_reader(data: ClusterData) -> LogReader:
-    """Return the reader for reports.  Of a very large compressed log, it has only the lines around the events."""
-    logs = input_logs(data, unpacks_all=False)
-    return LogReader(logs, data.fields_of, nodes_of(data), LINES_SLIGHTLY_OUT_OF_ORDER)
+    """Return the reader for reports."""
+    return LogReader(input_logs(data), data.fields_of, nodes_of(data), LINES_SLIGHTLY_OUT_OF_ORDER)
 
 
 @per_cluster
 def thorough_log_reader(data: ClusterData) -> LogReader:
-    """Return the reader that has every line, whatever that costs."""
-    return LogReader(input_logs(data, unpacks_all=True), data.fields_of, nodes_of(data))
+    """Return the reader that also finds lines that are far out of order."""
+    return LogReader(input_logs(data), data.fields_of, nodes_of(data))
 
 
 def nodes_of(data: ClusterData) -> list[str]:

@@ -2,11 +2,14 @@
 
 import json
 import re
+from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any, NamedTuple
 
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.times import SECOND
 
 _LEVEL_WORDS = {
     "crit": "emerg emergency alert crit critical fatal panic severe",
@@ -36,6 +39,10 @@ _ESCAPED_BLANKS = lazy_compile(r"(?:#01[12])+")  # rsyslog's tab and newline
 _VARYING = lazy_compile(r"(?=[\da-f])(?<!rc=)(?<!status=)(?:\b(?:0x)?[a-f]{0,8}\d[\da-f]*\b|\d+)")
 _SHAPE_LENGTH = 400  # characters that are compared
 CLUSTER_PROGRAMS = r"(?:pacemaker[\w-]*|corosync|crmd|pengine|tengine|lrmd|attrd|cib|stonith(?:d|-ng)|ccm|heartbeat|openais|crm_\w+|cibadmin)\b"
+_CLUSTER_HEADER = lazy_compile(rf" {CLUSTER_PROGRAMS}(?: *\[\d|: | [a-z]+ +\[)")
+_HEADER_COLUMNS = 100
+UNIT = lazy_compile(r"(?<![\w@.:\\-])[\w@.:\\-]+\.(?:service|socket|mount)\b")
+Shape = tuple[str | None, str]
 
 
 class LogMessage(NamedTuple):
@@ -57,7 +64,23 @@ class LogMessage(NamedTuple):
         return Source(self.lines[0].file, self.lines[0].line)
 
     @property
-    def shape(self) -> tuple[str | None, str]:
+    def second_us(self) -> int:
+        """Its time in whole seconds."""
+        return self.time_us // SECOND * SECOND
+
+    @property
+    def quoted_lines(self) -> list[Evidence]:
+        """Its lines, cut to the length of a quotation."""
+        return [Evidence(file, number, text[:MAX_QUOTE_LENGTH]) for file, number, text in self.lines]
+
+    @property
+    def line_texts(self) -> list[tuple[Evidence, str]]:
+        """Its quoted lines, each with its part of the text."""
+        texts = (text[:MAX_QUOTE_LENGTH].strip() for text in self.text.split("\n", len(self.lines) - 1))
+        return list(zip(self.quoted_lines, texts, strict=False))
+
+    @property
+    def shape(self) -> Shape:
         """What its repeats have in common: the program, and the text without numbers other than exit codes."""
         return self.program, shape_of(self.text)
 
@@ -66,11 +89,23 @@ class LogMessage(NamedTuple):
         """Whether a daemon or a tool of Pacemaker, corosync or Heartbeat wrote it."""
         return is_cluster_program(self.program)
 
+    def follows(self, time_us: int, line_by_file: Mapping[str, int]) -> bool:
+        """Say whether it comes after a line that some logs have.  In one of these, their order counts; else the time."""
+        for file, line in (self.source, *self.twins):
+            if file in line_by_file:
+                return line > line_by_file[file]
+        return self.time_us > time_us
+
 
 @lru_cache(maxsize=256)
 def is_cluster_program(program: str | None) -> bool:
     """Say whether a program belongs to Pacemaker, corosync or Heartbeat."""
     return program is not None and re.fullmatch(CLUSTER_PROGRAMS, program) is not None
+
+
+def is_outside_cluster(line: str) -> bool:
+    """Say quickly whether another program than Pacemaker or corosync wrote a line."""
+    return _CLUSTER_HEADER.search(line, 0, _HEADER_COLUMNS) is None
 
 
 def shape_of(text: str) -> str:

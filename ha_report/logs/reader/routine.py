@@ -2,21 +2,28 @@
 
 from bisect import bisect_right
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cache, cached_property
 from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTLED, TROUBLE_ONSET
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import run_intervals_of
+from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.lines.message_form import is_complaint
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH, is_routine
-from ha_report.logs.reader.log_text import LineFilter, few_repeats
-from ha_report.logs.reader.merged_logs import LogReader, log_reader
-from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.jobs import (
+    cron_job_in,
+)
+from ha_report.logs.reader.log_text import LineFilter, after_header, few_repeats
+from ha_report.logs.reader.merged_logs import LogReader, log_reader, nodes_of
+from ha_report.logs.reader.message import UNIT, LogMessage, Shape, is_outside_cluster, shape_of, text_and_level
+from ha_report.logs.reader.node_messages import node_messages
 from ha_report.times import microseconds
 from ha_report.troubles.model import TimeRange
 
@@ -47,46 +54,107 @@ _ACTION_FAILED = lazy_compile(r"\S+ (?!monitor)\w+ \(call \d+[^)]*\) exited with
 _SESSION = lazy_compile(
     r"pam_\w+\([\w-]+:session\): (?:session (?:opened|closed)|Could not set limit) |\(to \S+\) root on none"
 )
-_COMMAND = lazy_compile(r"\) CMD \(|; COMMAND=")
 _CONTROLLERS = ("pacemaker-controld", "crmd")
 _TROUBLE_LEVELS = ("warning", "error", "crit")
 
 
 class UsualMessages:
-    """What the nodes usually log."""
+    """The baseline: what the nodes log while all is well.  Each part is learnt when it is first needed."""
 
-    def __init__(self, sample: Iterable[LogMessage], is_harmless: Callable[[str], bool]) -> None:
-        self._is_harmless = is_harmless
-        self._counts = Counter(message.shape for message in sample)
+    def __init__(self, data: ClusterData, reader: LogReader, *suspect: TimeRange) -> None:
+        """The `suspect` periods do not count as healthy."""
+        self._data, self._reader, self._suspect = data, reader, suspect
+        self._shapes_in = cache(self._learn_period)  # the failures of a resource share its good starts
+
+    @cached_property
+    def _counts(self) -> Counter[Shape]:
+        """The shapes of the first messages in each of a few windows, which are spread over the healthy periods."""
+        is_wanted = varied_lines(_REPEATED + 1)
+        windows = _sample_windows(healthy_periods(self._data, *self._suspect))
+        samples = (self._reader.messages(window, wanted=is_wanted, most_lines=_SAMPLE_LINES) for window in windows)
+        return Counter(message.shape for sample in samples for message in islice(sample, _SAMPLE_MESSAGES))
+
+    @cached_property
+    def _earlier_starts(self) -> dict[Shape, set[str]]:
+        names: dict[Shape, set[str]] = {}
+        for node in nodes_of(self._data):
+            for name, lines in gathered_sections(self._data, node, "last_starts.txt").items():
+                for line in lines:
+                    fields = self._data.fields_of(line.text)
+                    text, _ = text_and_level(after_header(line.text, fields))
+                    names.setdefault((fields.program, shape_of(text)), set()).add(name)
+        return names
+
+    def _learn_period(self, node: str | None, period: TimeRange, writer: str, log: str) -> set[Shape]:
+        """Return the shapes of one writer, so that a talkative program cannot crowd it out."""
+        messages = node_messages(
+            self._data,
+            node,
+            period,
+            wanted=lambda line: writer in line and is_outside_cluster(line),
+            own_logs=lambda path: _log_name(path) == log,
+        )
+        return {message.shape for message in messages}
+
+    def has_seen_in(self, periods: Iterable[tuple[str | None, TimeRange]], message: LogMessage) -> bool:
+        """Say whether the like was logged in one of some good periods, each on its node.  The sample may miss a start."""
+        unit = UNIT.search(message.text, 0, MAX_QUOTE_LENGTH) if message.program == "systemd" else None
+        writer = unit[0] if unit else base_name(message.resource or message.program or "")
+        log = _log_name(message.origin or message.source.file)
+        return any(message.shape in self._shapes_in(node, period, writer, log) for node, period in periods)
+
+    def earlier_starts_with(self, message: LogMessage) -> set[str]:
+        """Return the resources and units that logged the like at a good start before the logs begin."""
+        return self._earlier_starts.get(message.shape, set())
 
     def is_routine(self, message: LogMessage) -> bool:
         """Say whether a healthy cluster logs the like.  Without a healthy period, the level decides."""
-        if message.is_from_cluster:
-            return self._is_routine_of_cluster(message)
-        if _COMMAND.search(message.text):
-            return self._counts[message.shape] >= _REPEATED
-        if is_login(message) or _SYSTEM_START.match(f"{message.program}: {message.text[:MAX_QUOTE_LENGTH]}"):
+        if message.is_from_cluster and _ACTION_FAILED.match(message.text, 0, MAX_QUOTE_LENGTH):
+            return False
+        if self._is_always_routine(message):
             return True
-        # Agents narrate each monitor, in words that vary with the roles of the nodes.
-        is_detail = message.level in ("info", "debug") and not is_complaint(message.text[:MAX_QUOTE_LENGTH])
-        if is_detail and (message.resource or not self._counts):
-            return True
+        if message.is_from_cluster or _is_command(message):
+            return self._counts[message.shape] >= _REPEATED and not message.text.startswith("Result of ")
         return self.has_seen(message)
+
+    def is_standing_error(self, message: LogMessage) -> bool:
+        """Say whether a message reports trouble, and is routine only because it keeps coming."""
+        if self._counts[message.shape] < _REPEATED or not reports_trouble(message) or _is_command(message):
+            return False
+        return self.is_routine(message) and not self._is_always_routine(message)
+
+    def is_trouble(self, message: LogMessage) -> bool:
+        """Like `reports_trouble`, but also true of a failed operation's result, which Pacemaker logs as a notice."""
+        return reports_trouble(message) or not _failure_lines(self._data).isdisjoint((message.source, *message.twins))
 
     def has_seen(self, message: LogMessage) -> bool:
         """Say whether the sample has the like.  A complaint or two may be the first signs of a trouble, and do not count."""
         count = self._counts[message.shape]
         return count >= _REPEATED or (count > 0 and not reports_trouble(message))
 
-    def _is_routine_of_cluster(self, message: LogMessage) -> bool:
-        text = message.text[:MAX_QUOTE_LENGTH]
-        if _ACTION_FAILED.match(text):
+    def _is_always_routine(self, message: LogMessage) -> bool:
+        text, is_detail = message.text[:MAX_QUOTE_LENGTH], message.level in ("info", "debug")
+        if message.is_from_cluster:
+            if _CLUSTER_START.match(text) or (
+                text.endswith("state is now member") and message.program not in _CONTROLLERS
+            ):
+                return True
+            return is_detail or _BOOKKEEPING.match(text) is not None or self._data.is_harmless(text)
+        if _is_command(message):
             return False
-        if _CLUSTER_START.match(text) or (text.endswith("state is now member") and message.program not in _CONTROLLERS):
+        if is_login(message) or _SYSTEM_START.match(f"{message.program}: {text}"):
             return True
-        if message.level in ("info", "debug") or _BOOKKEEPING.match(text) or self._is_harmless(text):
-            return True
-        return self._counts[message.shape] >= _REPEATED and not text.startswith("Result of ")
+        # Agents narrate each monitor, in words that vary with the roles of the nodes.
+        return is_detail and not is_complaint(text) and bool(message.resource or not self._counts)
+
+
+@per_cluster
+def _failure_lines(data: ClusterData) -> set[Source]:
+    return {source for failure in failures(data) for run in failure.operations for source in run.sources}
+
+
+def _is_command(message: LogMessage) -> bool:
+    return "; COMMAND=" in message.text or cron_job_in(message) is not None
 
 
 def is_login(message: LogMessage) -> bool:
@@ -104,23 +172,18 @@ def reports_trouble(message: LogMessage) -> bool:
 @per_cluster
 def baseline(data: ClusterData) -> UsualMessages:
     """Return what the nodes of a cluster usually log."""
-    return learn_baseline(data, log_reader(data))
+    return UsualMessages(data, log_reader(data))
 
 
 def baseline_beside(data: ClusterData, time_us: int | None) -> UsualMessages:
     """Return what is usual apart from a moment in question.  If nothing failed then, its lines would vouch for themselves."""
     if time_us is None or not any(begin_us <= time_us <= end_us for begin_us, end_us in healthy_periods(data)):
         return baseline(data)
-    return learn_baseline(data, log_reader(data), TimeRange(time_us, time_us))
+    return UsualMessages(data, log_reader(data), TimeRange(time_us, time_us))
 
 
-def learn_baseline(data: ClusterData, reader: LogReader, *suspect: TimeRange) -> UsualMessages:
-    """Return the baseline of the first messages in each of a few windows, which are spread over the healthy periods."""
-    is_wanted = varied_lines(_REPEATED + 1)
-    windows = _sample_windows(healthy_periods(data, *suspect))
-    samples = (reader.messages(window, wanted=is_wanted, most_lines=_SAMPLE_LINES) for window in windows)
-    messages = (message for sample in samples for message in islice(sample, _SAMPLE_MESSAGES))
-    return UsualMessages(messages, data.is_harmless)
+def _log_name(path: str) -> str:
+    return path.rpartition("/")[2].removesuffix(".old")
 
 
 def varied_lines(repeats: int) -> LineFilter:

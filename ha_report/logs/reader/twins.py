@@ -5,9 +5,13 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby
 
 from ha_report.cluster.time_tolerances import TWINS_APART
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.reader.message import LogMessage
 from ha_report.times import SECOND
 
+_UPTIME = lazy_compile(
+    r"^(?:\[ *\d+\.\d+\] ?)(?:\[ *[TC]\d+\])?"
+)  # with the thread or processor; the journal has neither
 _Key = tuple[str | None, str]
 _Copies = dict[tuple[_Key, int], list[LogMessage]]  # by key, and by how often a log has had that key in the second
 
@@ -18,6 +22,8 @@ def twin_key(message: LogMessage) -> _Key:
     if message.is_from_cluster:
         # Only in its own log does Pacemaker add details after a bar, and 1.1 the function before a tab.
         text = text.partition("\n")[0].partition("| ")[0].split(":\t", 1)[-1]
+    elif message.program == "kernel":
+        text = _UPTIME.sub("", text)
     return message.node, " ".join(text.split())
 
 

@@ -270,6 +270,21 @@ def test_only_files_that_people_changed_since_the_cluster_is_known_are_listed(re
     ]
 
 
+@pytest.mark.parametrize(
+    ("commands", "expected"),
+    [
+        ({10: "touch /etc/a.conf"}, None),
+        ({10: "vi /etc/a.conf"}, "vi /etc/a.conf"),
+        ({10: "vi /etc/a.conf", 90.2: "touch /etc/a.conf"}, "touch /etc/a.conf"),
+        ({89: "touch /etc/a.conf", 90: "chmod 600 /etc/a.conf"}, "touch /etc/a.conf"),
+    ],
+)
+def test_a_file_was_changed_by_the_command_that_fits_its_time(read, commands, expected):
+    data = read(RUNS, *(sudo(second, command) for second, command in commands.items()))
+    with_system(data, paths=(path("/etc/a.conf", 90),))
+    assert [change.command for change in changes_of(data) if change.subject == "/etc/a.conf"] == [expected]
+
+
 def test_a_boot_names_a_new_kernel(read):
     data = read(RUNS, boot(10, "6.1.0-1"), boot(11, "6.1.0-1"), sudo(400, "reboot"), boot(500, "6.1.0-2"))
     assert [change.sentence for change in changes_of(data)] == [

@@ -3,7 +3,8 @@
 import pytest
 
 from ha_report.logs.lines.message_form import clause_of
-from ha_report.logs.lines.whole_messages import advice_in, whole_messages
+from ha_report.logs.lines.message_gist import advice_in
+from ha_report.logs.reader.continuations import statements_in
 
 JAVA = """\
 SEVERE Could not start
@@ -30,7 +31,7 @@ goroutine 1 [running]:
 
 
 def messages(text):
-    return list(whole_messages([(line, line) for line in text.split("\n")]))
+    return list(statements_in([(line, line) for line in text.split("\n")]))
 
 
 @pytest.mark.parametrize(

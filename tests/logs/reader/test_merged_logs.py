@@ -66,12 +66,14 @@ def test_a_compressed_log_is_unpacked_once(tmp_path):
         assert texts(log_reader(data).messages(Window(at(99)))) == ["b"]
 
 
-def test_of_a_very_large_compressed_log_a_report_has_the_lines_near_events(tmp_path, monkeypatch):
-    monkeypatch.setattr(input_logs, "MAX_UNPACKED_BYTES", 1000)
+@pytest.mark.parametrize(("free_bytes", "found"), [(10**6, {"500", "990"}), (10**5, {"990"})])
+def test_a_large_compressed_log_is_read_whole_if_there_is_room(tmp_path, monkeypatch, free_bytes, found):
+    monkeypatch.setattr(input_logs, "ALWAYS_UNPACKED_BYTES", 1000)
+    monkeypatch.setattr(input_logs, "_free_temporary_bytes", lambda: free_bytes)
     rows = [*started(0), *(line(second, f"shop[7]: {second}") for second in range(5, 1000)), failed(1000)]
     with logs(tmp_path, {"node01/syslog.1.gz": rows}) as data:
-        assert {"500", "990"} & {*texts(log_reader(data).messages())} == {"990"}
-        assert len(texts(thorough_log_reader(data).messages())) == 995
+        assert {"500", "990"} & {*texts(log_reader(data).messages())} == found
+        assert bool(log_reader(data).problems()) == ("500" not in found)
 
 
 def test_a_service_log_in_json_is_merged_by_its_time_field(tmp_path):

@@ -23,7 +23,10 @@ from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import Confidence
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.named_things import Message
-from ha_report.logs.lines.system_log import hosts_near, lines_between
+from ha_report.logs.lines.quotes import is_routine
+from ha_report.logs.reader.log_text import few_repeats
+from ha_report.logs.reader.message import is_outside_cluster
+from ha_report.logs.reader.node_messages import system_messages
 from ha_report.results.finding import Part
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -63,6 +66,7 @@ SETTINGS_BY_STEP = {
     "CREDENTIALS": "LoadCredential LoadCredentialEncrypted", "BPF": "RestrictFileSystems", "KSM": "MemoryKSM",
 }  # fmt: skip
 FIRST_STATUS = 200
+_MAX_REPEATS = 20  # of a line, that are parsed
 
 
 class JournalLine(NamedTuple):
@@ -83,11 +87,16 @@ class JournalLine(NamedTuple):
 def journal_of(data: ClusterData, node: str, period: TimeRange) -> tuple[JournalLine, ...]:
     """Return the lines of a period in order, each once."""
     unique_lines: dict[tuple[int, str, str], JournalLine] = {}
-    hosts = hosts_near(data, node, period)
-    for time_us, line in lines_between(data, node, *period):
-        fields = data.fields_of(line.text)
-        if fields.program not in CLUSTER_DAEMONS and fields.node in hosts and not fields.resource:
-            entry = JournalLine(time_us, fields.program or "", fields.message.strip(), Source(line.file, line.line))
+    is_new = few_repeats(_MAX_REPEATS)
+
+    def is_wanted(line: str) -> bool:
+        return bool(is_new(line)) and is_outside_cluster(line) and not is_routine(line)
+
+    for message in system_messages(data, node, period, is_wanted):
+        if message.program in CLUSTER_DAEMONS or message.resource:
+            continue
+        for line, text in message.line_texts:
+            entry = JournalLine(message.second_us, message.program or "", text, Source(line.file, line.line))
             if entry.is_from_systemd:
                 entry = entry._replace(words=with_unit_name(data, node, entry.words))
             unique_lines.setdefault(entry[:3], entry)

@@ -35,7 +35,8 @@ from ha_report.history.reboot_causes import BootEnd, ShutdownKind, ShutdownReque
 from ha_report.history.remaining_effects import NodeOutsideCluster, outside_cluster, rejoined_after_boot
 from ha_report.history.service_state import down_resources
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.logs.lines.system_log import system_lines, without_header
+from ha_report.logs.lines.message_form import without_header
+from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase

@@ -35,7 +35,8 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.logs.lines.system_log import system_lines, without_header
+from ha_report.logs.lines.message_form import without_header
+from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Basis, Finding
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures

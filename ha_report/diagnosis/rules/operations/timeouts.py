@@ -34,7 +34,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.logs.lines.system_log import system_lines
+from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures

@@ -1,28 +1,27 @@
-"""Joins multi-line messages: stack traces, DETAIL and HINT lines, and indented lines.  Also finds a program's advice."""
+"""Finds the gist of a message of several lines, such as the exception of a stack trace, and a program's advice."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_clarity import Clarity, clarity
-from ha_report.logs.lines.message_form import clause_of, is_complaint, is_generic_error
+from ha_report.logs.lines.message_form import clause_of, is_generic_error
 
 _MAX_SEARCHED_LENGTH = 2048  # characters of a line
 _MAX_JOINED_LINES = 6  # lines of prose
-_INDENTED = lazy_compile(r"(?:[^\[]{0,120}\[\d+\]: )?(?:[ \t]|#011)")  # also behind the header of a system log
-_TRACEBACK = "Traceback (most recent call last)"
+TRACEBACK = "Traceback (most recent call last)"
 # Of Java and JavaScript, Python, Ruby and Go.
 _FRAME = lazy_compile(
     r"(?:#011|\s)*(?:at (?:async |new )?\S+ ?\(.*\)|at \S+:\d+|\.\.\. \d+ (?:more|common frames)|File \".*\", line \d|[~^]+$"
     r"|from \S+:\d+:in |goroutine \d+ \[|\S+\.go:\d+)"
 )
-_EXCEPTION = lazy_compile(
+EXCEPTION = lazy_compile(
     r"(?:#011|\s)*(?:Caused by: |Exception in thread \"[^\"]*\" )?(?:[a-z_][\w$]*\.)*(?P<words>(?:[A-Z][\w$]*)?(?:Error|Exception)(?:: .*|$))"
     r"|\S+:\d+:in [`'][^']*': (?P<of_ruby>.* \([A-Z][\w:]*\))$"
 )
 _PROGRAMMING_ERROR = lazy_compile(r"(?:Import|Attribute|Syntax|Indentation|Name)Error: ")
 _PYTHON_FILE = lazy_compile(r'File "(/[^"]+)"')
-_DETAIL_OR_HINT = lazy_compile(r"(?:^|[\] ])(?P<kind>DETAIL|HINT): +(?P<words>.*)")
+DETAIL_OR_HINT = lazy_compile(r"(?:^|[\] ])(?P<kind>DETAIL|HINT): +(?P<words>.*)")
 _SENTENCE_END = lazy_compile(r"(?<=[.!?;]) +(?=[A-Z])")
 _ADVICE = lazy_compile(
     r"(?i)(?:^|[:,;] (?:then )?|\bplease |\byou (?:must|should|need to|can|may|might)(?: need to| want to| have to)? )"
@@ -44,51 +43,18 @@ class MultilineMessage(NamedTuple):
     is_exception: bool = False
 
 
-def whole_messages(lines: Sequence[tuple[str, str]]) -> Iterator[MultilineMessage]:
-    """Yield the messages in consecutive lines of one program; each line is a pair of its full text and its message."""
-    first = 0
-    for index in range(1, len(lines) + 1):
-        if index == len(lines) or not _continues_message(lines[first], lines[index - 1], lines[index]):
-            yield _join_message(
-                range(first, index), [message[:_MAX_SEARCHED_LENGTH] for _, message in lines[first:index]]
-            )
-            first = index
-
-
 def is_stack_frame(message: str) -> bool:
     """Say whether a line is a frame of a stack trace."""
     return _FRAME.match(message[:_MAX_SEARCHED_LENGTH]) is not None
 
 
-def _continues_message(head: tuple[str, str], previous: tuple[str, str], line: tuple[str, str]) -> bool:
-    text, message = line
-    is_indented = _INDENTED.match(text) is not None
-    if _TRACEBACK in head[1]:  # the exception is the first line that is not indented
-        return previous is head or _INDENTED.match(previous[0]) is not None
-    if _TRACEBACK in message:
-        return False
-    if previous is head and _is_split_error(head[1], message):
-        return True
-    if (
-        is_stack_frame(message)
-        or _DETAIL_OR_HINT.search(message[:_MAX_SEARCHED_LENGTH])
-        or message.lstrip().startswith("Caused by: ")
-    ):
-        return True
-    if (match := _EXCEPTION.match(message[:_MAX_SEARCHED_LENGTH])) and match["of_ruby"]:
-        return is_stack_frame(previous[1])
-    is_exception_of_head = (
-        match is not None and previous is head and not _EXCEPTION.match(head[1][:_MAX_SEARCHED_LENGTH])
-    )
-    return is_exception_of_head or (is_indented and not _INDENTED.match(head[0]))
-
-
-def _join_message(indexes: range, messages: Sequence[str]) -> MultilineMessage:
-    if _TRACEBACK in messages[0] and len(messages) > 1 and not is_stack_frame(messages[-1]):
+def gist_of(indexes: range, messages: Sequence[str]) -> MultilineMessage:
+    """Return the words that stand for some lines that belong together."""
+    if TRACEBACK in messages[0] and len(messages) > 1 and not is_stack_frame(messages[-1]):
         return MultilineMessage(
             indexes, indexes[-1], _faulty_file_prefix(messages) + clause_of(messages[-1]), is_exception=True
         )
-    matches = zip(indexes, map(_EXCEPTION.match, messages), strict=True)
+    matches = zip(indexes, map(EXCEPTION.match, messages), strict=True)
     exceptions = [(index, match["words"] or match["of_ruby"]) for index, match in matches if match]
     if exceptions:  # the innermost one, unless only one further out has a reason in its text
         index, words = max(
@@ -98,7 +64,7 @@ def _join_message(indexes: range, messages: Sequence[str]) -> MultilineMessage:
         return MultilineMessage(indexes, index, clause_of(words), is_exception=True)
     words, hint = clause_of(messages[0]), ""
     for message in [message for message in messages[1:] if not is_stack_frame(message)][:_MAX_JOINED_LINES]:
-        addition = _DETAIL_OR_HINT.search(message)
+        addition = DETAIL_OR_HINT.search(message)
         if addition and addition["kind"] == "HINT":
             hint = " ".join(addition["words"].split())
         elif hint and not addition:
@@ -116,11 +82,6 @@ def advice_in(message: str) -> str | None:
         if (match := _ADVICE.search(sentence)) and not _REFERS_ELSEWHERE.search(sentence):
             return sentence[match.start() + 1 if match[0][0] in ":;" else 0 :].strip(" .")
     return None
-
-
-def _is_split_error(first: str, second: str) -> bool:
-    """Say whether one error spans two lines: the first names the object, and the second says what is wrong with it."""
-    return is_complaint(first[:_MAX_SEARCHED_LENGTH]) and (first.endswith(":") or is_generic_error(clause_of(second)))
 
 
 def _continuation(words: str, message: str) -> str:

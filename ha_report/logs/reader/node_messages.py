@@ -1,0 +1,143 @@
+"""Asks the reader what one node logged in a period.  The work is bounded, however busy its logs are."""
+
+import re
+from collections.abc import Callable
+from itertools import islice
+
+from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
+from ha_report.cluster.model.core import Evidence, InputFile
+from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
+from ha_report.cluster.nodes.node_system import denials_near
+from ha_report.cluster.time_tolerances import RELATED_LINES
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH, is_routine
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
+from ha_report.logs.reader.log_text import LineFilter
+from ha_report.logs.reader.merged_logs import log_reader
+from ha_report.logs.reader.message import LogMessage
+from ha_report.times import SECOND
+from ha_report.troubles.model import TimeRange
+
+MAX_LINES_READ = 50_000  # of a period, from its end
+MAX_MESSAGES = 600  # that are parsed of these
+_MAX_SYSTEM_LINES = 3000  # of each system log, for one of the many questions that the rules ask
+_SYSTEM_LOG_FORMATS = ("syslog", "journal")
+_SYSTEM_LOG_NAMES = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.log")
+
+
+def end_of_moment(time_us: int) -> int:
+    """Return the latest time that a timestamp can stand for: one in whole seconds covers its second."""
+    return time_us if time_us % SECOND else time_us + SECOND - 1
+
+
+def whole_seconds(period: TimeRange) -> Window:
+    """Widen a period to the seconds that it touches."""
+    return Window(period.begin_us // SECOND * SECOND, end_of_moment(period.end_us // SECOND * SECOND))
+
+
+def node_messages(
+    data: ClusterData, node: str | None, period: TimeRange, wanted: LineFilter, own_logs: Callable[[str], bool] = bool
+) -> list[LogMessage]:
+    """Return the last messages of a period in any log of a node, in order.  See `LogReader.messages` for the filters."""
+    window = Window(whole_seconds(period).begin_us, end_of_moment(period.end_us))
+    latest = log_reader(data).messages(
+        window, files=_logs_of(data, node), wanted=wanted, own_logs=own_logs, backwards=True, most_lines=MAX_LINES_READ
+    )
+    return [message for message in islice(latest, MAX_MESSAGES) if _is_of_node(data, message, node)][::-1]
+
+
+def service_messages(
+    data: ClusterData, node: str | None, period: TimeRange, own_logs: Callable[[str], bool]
+) -> list[LogMessage]:
+    """Return the last messages of a period in some services' own logs, and in the gathered statuses of units."""
+    files = _service_logs_of(data, node)
+    latest = log_reader(data).messages(whole_seconds(period), files=files, own_logs=own_logs, backwards=True)
+    return [message for message in islice(latest, MAX_MESSAGES) if _is_of_node(data, message, node)][::-1]
+
+
+@per_cluster
+def command_outputs(data: ClusterData, node: str | None) -> list[tuple[str, list[Evidence]]]:
+    """Return the commands that stand between the services' logs of a node, each with what it printed."""
+    outputs = []
+    for log in log_reader(data).logs.values():
+        if not log.name.endswith(SERVICE_LOGS_FILE) or not log.covers(Window(), [node] if node else []):
+            continue
+        file = log.open().file
+        for numbers, _ in log.open().sections:
+            if (heading := file.line(numbers.start)).startswith("$ "):
+                lines = [
+                    Evidence(log.name, line, file.line(line)[:MAX_QUOTE_LENGTH]) for line in numbers[1:MAX_MESSAGES]
+                ]
+                outputs.append((heading.removeprefix("$ "), lines))
+    return outputs
+
+
+def system_messages(
+    data: ClusterData, node: str | None, period: TimeRange, wanted: LineFilter, *, from_end: bool = True
+) -> list[LogMessage]:
+    """Return the messages of a period in a node's system logs, in order; of a busy log, those at one end of it."""
+    if node is None:
+        return []
+    files = _system_logs_of(data, node)
+    found = log_reader(data).messages(
+        whole_seconds(period), files=files, wanted=wanted, backwards=from_end, most_lines=_MAX_SYSTEM_LINES * len(files)
+    )
+    messages = [message for message in found if message.node in (node, None)]
+    return messages[::-1] if from_end else messages
+
+
+def system_lines(data: ClusterData, node: str | None, time_us: int | None, pattern: re.Pattern[str]) -> list[Evidence]:
+    """Return the matching lines near a time in a node's system logs and audit log, without those of logins and cron."""
+
+    def matches(line: str) -> bool:
+        return pattern.search(line, 0, MAX_QUOTE_LENGTH) is not None and not is_routine(line[:MAX_QUOTE_LENGTH])
+
+    messages = []
+    if time_us is not None:
+        before, after = (
+            TimeRange(time_us - RELATED_LINES, time_us),
+            TimeRange(time_us + SECOND, time_us + RELATED_LINES),
+        )
+        messages += system_messages(data, node, before, matches)
+        messages += system_messages(data, node, after, matches, from_end=False)
+    by_text: dict[str, Evidence] = {}
+    for message in messages:
+        for line in message.quoted_lines:
+            by_text.setdefault(line.text, line)
+    return [line for line in (*by_text.values(), *denials_near(data, node, time_us)) if matches(line.text)]
+
+
+@per_cluster
+def _logs_of(data: ClusterData, node: str | None) -> set[str]:
+    """Return the logs to which a node may have written."""
+    has_shared_storage = bool(cluster_mounts(data))
+    return {
+        name
+        for name, log in log_reader(data).logs.items()
+        if node is None or log.covers(Window(), [node]) or (has_shared_storage and name.endswith(SERVICE_LOGS_FILE))
+    }
+
+
+@per_cluster
+def _system_logs_of(data: ClusterData, node: str | None) -> set[str]:
+    return _logs_of(data, node) & {file.path for file in data.inputs if _is_system_log(file)}
+
+
+@per_cluster
+def _service_logs_of(data: ClusterData, node: str | None) -> set[str]:
+    return {name for name in _logs_of(data, node) if log_reader(data).logs[name].is_of_services}
+
+
+def _is_system_log(file: InputFile) -> bool:
+    """Say whether all programs write to a log: by its format, or by its usual name."""
+    if file.path.endswith(SERVICE_LOGS_FILE):
+        return False
+    if file.format and file.format.startswith(_SYSTEM_LOG_FORMATS):
+        return True
+    return any(name in file.path.rpartition("/")[2] for name in _SYSTEM_LOG_NAMES)
+
+
+def _is_of_node(data: ClusterData, message: LogMessage, node: str | None) -> bool:
+    """Say whether a node may have written a message.  A log on shared storage is gathered where that is mounted by then."""
+    if node is None or message.node in (node, None):
+        return True
+    return message.origin is not None and is_below(message.origin, *cluster_mounts(data))
