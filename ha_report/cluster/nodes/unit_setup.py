@@ -190,3 +190,16 @@ def programs_of_unit(data: ClusterData, agent: str | None) -> set[str]:
         *map(posixpath.basename, commands),
         *(line.value for unit in units for line in unit.all("SyslogIdentifier")),
     }
+
+
+def optional_commands(data: ClusterData, node: str | None, agent: str | None) -> set[str]:
+    """Return the programs whose failure a unit ignores, by the prefix "-" of systemd.service(5)."""
+    unit = unit_name(agent)
+    if unit is None or node is None:
+        return set()
+    settings = unit_on(data, node, unit).all("ExecStartPre", "ExecStart", "ExecStartPost")
+    optional, needed = set[str](), set[str]()
+    for setting in settings:
+        programs = optional if setting.value.startswith("-") and setting.name != "ExecStart" else needed
+        programs.add(posixpath.basename(setting.value.partition(" ")[0]))
+    return optional - needed

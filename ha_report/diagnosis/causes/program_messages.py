@@ -1,6 +1,5 @@
 """Collects the messages logged during a trouble from all sources, and classifies how closely each program is involved."""
 
-import posixpath
 import re
 from collections.abc import Iterable, Iterator
 from itertools import groupby
@@ -10,7 +9,7 @@ from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.config.service_names import matches_program_name, service_names
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event, Evidence, Source
-from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
+from ha_report.cluster.nodes.unit_setup import optional_commands
 from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.cluster.operations.failed_and_healthy_periods import texts_of_good_starts
 from ha_report.cluster.operations.folded_failures import (
@@ -98,7 +97,7 @@ def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage
     others = related_messages(data, trouble.node, trouble.period, trouble.speakers)
     if trouble.failure is None:
         return others
-    ignored = {"systemd", *_optional_commands(data, trouble)}
+    ignored = {"systemd", *optional_commands(data, trouble.node, trouble.agent)}
     said = [message for message in evidence_on(data, trouble).said if message.program not in ignored]
     output = _start_output(data, trouble, trouble.node, trouble.period)
     own = [message for message in said if not message.resource] or evidence_on(data, trouble).log_ends
@@ -114,19 +113,6 @@ def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage
     return [*passage, *output, *others]
 
 
-def _optional_commands(data: ClusterData, trouble: Trouble) -> set[str]:
-    """Return the programs whose failure a unit ignores, by the prefix "-" of systemd.service(5)."""
-    unit = unit_name(trouble.agent)
-    if unit is None or trouble.node is None:
-        return set()
-    settings = unit_on(data, trouble.node, unit).all("ExecStartPre", "ExecStart", "ExecStartPost")
-    optional, needed = set[str](), set[str]()
-    for setting in settings:
-        programs = optional if setting.value.startswith("-") and setting.name != "ExecStart" else needed
-        programs.add(posixpath.basename(setting.value.partition(" ")[0]))
-    return optional - needed
-
-
 def _lines_of(
     message: LogMessage, period: TimeRange, origin: MessageOrigin = MessageOrigin.SERVICE
 ) -> Iterator[tuple[ProgramMessage, str]]:
@@ -134,11 +120,9 @@ def _lines_of(
     time_us = (message.time_us or period.end_us) // SECOND * SECOND
     for line, text in message.line_texts:
         said = _program_message(line, text, origin, speaker, time_us)._replace(logged=message)
-        if speaker in CLUSTER_DAEMONS:
-            said = said._replace(words=bare_message(said.words))
-        elif origin is MessageOrigin.BYSTANDER:
+        if origin is MessageOrigin.BYSTANDER:
             said = said._replace(words=said.words.removeprefix(f"{speaker}: "))
-        if said.level is LogLevel.NONE and message.level:
+        if said.level is LogLevel.NONE and message.level and speaker not in CLUSTER_DAEMONS:
             said = said._replace(level=_LEVELS.get(message.level, LogLevel.LOW))
         yield said, text
 
@@ -304,7 +288,7 @@ def _lines_above(data: ClusterData, trouble: Trouble) -> Iterator[ProgramMessage
 def _collected_errors(data: ClusterData, trouble: Trouble, logged: list[ProgramMessage]) -> Iterator[ProgramMessage]:
     """Yield the errors from the configuration test and the unit status that were collected later."""
     has_passage = any(line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in logged)
-    messages, optional = [], _optional_commands(data, trouble)
+    messages, optional = [], optional_commands(data, trouble.node, trouble.agent)
     for line, message in collected_lines(data, trouble):
         fields = data.fields_of(line.text)
         is_from_journal = fields.program and fields.node

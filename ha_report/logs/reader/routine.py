@@ -15,6 +15,7 @@ from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTL
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import is_complaint
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH, is_routine
 from ha_report.logs.reader.jobs import (
@@ -121,6 +122,8 @@ class UsualMessages:
         """Say whether a message reports trouble, and is routine only because it keeps coming."""
         if self._counts[message.shape] < _REPEATED or not reports_trouble(message) or _is_command(message):
             return False
+        if message.level is None and clarity(message.text[:MAX_QUOTE_LENGTH]) < Clarity.TROUBLE:
+            return False  # a mere "no" or "not" is too little
         return self.is_routine(message) and not self._is_always_routine(message)
 
     def is_trouble(self, message: LogMessage) -> bool:
