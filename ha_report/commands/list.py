@@ -9,6 +9,7 @@ from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
 from ha_report.content.incident_list.availability import availability_of, covered_period
 from ha_report.content.incident_list.entries import incident_entries, planned_entries
@@ -67,7 +68,12 @@ def list(  # noqa: A001 - a command is found by its name
     if form == "json":
         click.echo(list_output.as_json(listing))
     else:
-        lines = list_output.lines(listing, options.terminal(language), wraps=screen.terminal_width() is not None)
+        arguments = source_arguments(sources, cluster) or [STDIN]
+        # Incidents are numbered within the window.
+        arguments += (f"--{name}={time}" for name, time in (("from", begin), ("to", end)) if time)
+        lines = list_output.lines(
+            listing, options.terminal(language), arguments, wraps=screen.terminal_width() is not None
+        )
         screen.print_paged("\n".join(lines), pager=pager)
     exit_with_problems(problems)
 

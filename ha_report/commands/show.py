@@ -6,7 +6,6 @@ Each output imports its own modules: loading them takes longer than a small repo
 import sys
 from collections.abc import Sequence
 from datetime import tzinfo
-from pathlib import Path
 from typing import NamedTuple
 
 import click
@@ -17,6 +16,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
 from ha_report.content.summary.build_summary import build_summary
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
@@ -122,7 +122,7 @@ def show(
         ) as (data, problems),
     ):
         chosen = None if choice is None else chosen_incident(data, choice, zone)
-        answer = answer_on(data, view, chosen, _arguments(sources, cluster))
+        answer = answer_on(data, view, chosen, source_arguments(sources, cluster))
     print_and_exit(answer, view, problems)
 
 
@@ -174,19 +174,6 @@ def _short_report(summary: Summary, form: str, language: str) -> str:
     if form == "nagios":
         return nagios_and_prometheus.nagios(summary)
     return nagios_and_prometheus.prometheus(summary)
-
-
-def _arguments(sources: Sequence[str], cluster: str | None) -> list[str]:
-    """Return the arguments with which another command reads the same files; none if they came through a pipe."""
-    paths = [Path(source) for source in sources]
-    if not sources or STDIN in sources or not all(path.is_file() or path.is_dir() for path in paths):
-        return []
-    arguments = [f"./{source}" if source.startswith("-") else source for source in sources]
-    if zone_name := click.get_current_context().meta.get(options.ZONE_NAME):
-        arguments.append(f"--timezone={zone_name}")
-    if cluster:
-        arguments.append(f"--cluster={cluster}")
-    return arguments
 
 
 def _default_report(

@@ -1,21 +1,13 @@
 """Joins the outages of resources that serve together: a service is interrupted while any part of it is down."""
 
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple
 
 from ha_report.facts.model import Fact, order_of
 from ha_report.history.time_bounds import Bounds
 
 
-class Interruption(NamedTuple):
-    """Outages that overlap."""
-
-    outages: list[Fact]
-    combined: Fact  # a copy of the first, extended to span them all
-
-
-def interruptions(outages: Iterable[Fact]) -> list[Interruption]:
-    """Return the interruptions in order of time."""
+def interruptions(outages: Iterable[Fact]) -> list[list[Fact]]:
+    """Return the outages that overlap, in order of time."""
     runs: list[list[Fact]] = []
     end_us = -1
     for outage in sorted(outages, key=order_of):
@@ -23,10 +15,11 @@ def interruptions(outages: Iterable[Fact]) -> list[Interruption]:
             runs.append([])
         runs[-1].append(outage)
         end_us = max(end_us, outage.span[1])
-    return [Interruption(run, _spanning_outage(run)) for run in runs]
+    return runs
 
 
-def _spanning_outage(outages: Sequence[Fact]) -> Fact:
+def spanning_outage(outages: Sequence[Fact]) -> Fact:
+    """Return a copy of the first outage, extended to span them all."""
     if len(outages) == 1:
         return outages[0]
     first, last = outages[0], max(outages, key=lambda outage: (outage.span[1], outage.lasts))

@@ -8,12 +8,13 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.time_tolerances import ROUND_TRIP, ROUNDING
-from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
+from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDING
+from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.of_cluster import quorum_loss_facts
 from ha_report.facts.of_failures import last_failure
 from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us, unanswered_start_us
+from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.history.absences import Onset
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.downtime import DOWN, UNSURE, Downtime, all_gaps_of
@@ -31,6 +32,7 @@ from ha_report.history.time_bounds import (
     last_of,
     within,
 )
+from ha_report.history.transitions import decision_to_stop
 from ha_report.history.unobserved_runs import is_observed, may_have_run_until
 
 
@@ -51,7 +53,7 @@ def _outages_by_kind(data: ClusterData) -> dict[FactKind, list[Fact]]:
 
 
 def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
-    runs, gaps = _RunIndex(runs_of(data, FactKind.RAN).get(name, [])), all_gaps_of(data, name)
+    runs, gaps = _RunIndex(with_run_before_logs(data, FactKind.RAN, name)), all_gaps_of(data, name)
     stopped = Bounds()
     for before, gap, after in zip([None, *gaps], gaps, [*gaps[1:], None], strict=False):
         continues = before is not None and runs.has_none_between(before, gap)
@@ -188,7 +190,7 @@ def run_end_us(run: BoundedRun) -> int:
 def _fact_of_gap(data: ClusterData, gap: Downtime, runs: _RunIndex, *, continues: bool) -> Fact:
     """Return the fact of a gap; one that `continues` another began when the resource was disabled or enabled."""
     following = runs.begun_at(gap.end_us)
-    ended = runs.ended_by(gap.begin_us) if gap.ran_before and not continues else None
+    ended = None if continues else runs.ended_by(gap.begin_us)
     end = None
     if gap.end_us is not None:
         end = following.fact.begin if following else at(gap.end_us)
@@ -240,12 +242,19 @@ def _with_cause(data: ClusterData, fact: Fact, run: BoundedRun) -> Fact:
     quorum_losses = [
         loss
         for loss in _quorum_losses(data).overlapping((fact.span[0] or time_us) - ROUNDING, time_us)
-        if node in loss.others
+        if node in loss.others or _is_stopped_for_quorum(data, fact)
     ]
     if quorum_losses and ended_by.cause != PeriodCause.REQUEST:
         return fact._replace(how="no quorum", follows=quorum_losses[0].id)
     unplanned = _unplanned_absences(data).overlapping(time_us, fact.span[1])
-    return fact._replace(follows=unplanned[0].id if unplanned else None)
+    # The begin of a later absence may be so uncertain that it reaches back into this outage.
+    noticed_by_us = fact.span[1] if ended_by.cause == PeriodCause.REQUEST else fact.span[1] + LOSS_REPORTED
+    return fact._replace(follows=next((each.id for each in unplanned if order_of(each) <= noticed_by_us), None))
+
+
+def _is_stopped_for_quorum(data: ClusterData, outage: Fact) -> bool:
+    decision = decision_to_stop(data, outage.resource, outage.time_us)
+    return decision is not None and decision.plan.reason_text.startswith("no quorum")
 
 
 def _failed_us(data: ClusterData, run: BoundedRun) -> int | None:
@@ -304,12 +313,12 @@ def unpromoted_facts(data: ClusterData) -> list[Fact]:
     """Return when a promotable resource had no promoted instance, after it had had one or at the end."""
     promoted = runs_of(data, FactKind.PROMOTED)
     names = dict.fromkeys([*promoted, *sorted(promoted_nowhere(data))])
-    return sorted_with_ids(fact for name in names for fact in _unpromoted_periods(data, name, promoted.get(name, [])))
+    return sorted_with_ids(fact for name in names for fact in _unpromoted_periods(data, name))
 
 
-def _unpromoted_periods(data: ClusterData, name: str, runs: list[BoundedRun]) -> Iterator[Fact]:
+def _unpromoted_periods(data: ClusterData, name: str) -> Iterator[Fact]:
     last: BoundedRun | None = None  # the run so far that ends last
-    for run in runs:
+    for run in with_run_before_logs(data, FactKind.PROMOTED, name):
         end = last.fact.end if last else None
         if last and end and _is_gap_before(data, run, end.latest_us):
             gap = Fact(FactKind.NOT_PROMOTED, end, run.fact.begin, name, sources=run.fact.sources[:1])

@@ -117,7 +117,7 @@ def _bounded_runs(
         after = periods[indexes[-1] + 1] if indexes[-1] + 1 < len(periods) else None
         before = periods[indexes[0] - 1] if indexes[0] else None
         begin = _begin_bounds(data, kind, before, first)
-        end = _end_bounds(data, periods[last], following, has_role)
+        end = end_bounds(data, periods[last], following, has_role)
         if end and _lacks_demotion(kind, following[0]):
             end = within(_last_monitored_us(data, periods[last], periods[last].confirmed_us), end.latest_us)
         kill = _kill_before_stop(data, periods[last], following[0]) if following else None
@@ -156,7 +156,7 @@ def _begin_bounds(data: ClusterData, kind: FactKind, before: ResourcePeriod | No
     return Bounds(None, first.begin_us)
 
 
-def _end_bounds(
+def end_bounds(
     data: ClusterData,
     last: ResourcePeriod,
     following: Sequence[ResourcePeriod],

@@ -11,6 +11,7 @@ from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.cluster.time_tolerances import PROMPT_START, RESTART_PAUSE
 from ha_report.history.disabled_periods import REMOVED
+from ha_report.history.earlier_runs import ends_earlier_run
 from ha_report.history.last_state import is_down_now
 from ha_report.history.model import (
     PeriodCause,
@@ -22,7 +23,7 @@ from ha_report.history.model import (
     has_exact_begin,
 )
 from ha_report.history.periods import history_of
-from ha_report.history.run_intervals import RunInterval, all_run_intervals, run_intervals_of
+from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.history.unobserved_runs import is_observed
 from ha_report.times import utc
 
@@ -65,28 +66,6 @@ def downtime(data: ClusterData) -> tuple[Downtime, ...]:
         and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
     ]
     return tuple(sorted(outages, key=lambda gap: (gap.begin_us, run_intervals_of(data, gap.resource)[0].begin_us)))
-
-
-def downtime_begun_between(data: ClusterData, begin_us: int, end_us: int) -> list[Downtime]:
-    """Return the downtime that began between two times."""
-    return _run_ends_and_gap_begins(data)[1].overlapping(begin_us, end_us)
-
-
-def downtime_after_leaving(data: ClusterData, node: str, time_us: int, slack_us: int = 0) -> list[Downtime]:
-    """Return the downtime of the resources that ran on a node until it left, give or take `slack_us`."""
-    intervals = _run_ends_and_gap_begins(data)[0].overlapping(time_us - slack_us, time_us + slack_us)
-    names = {interval.resource for interval in intervals if interval.node == node and interval.begin_us < time_us}
-    return [
-        gap for gap in downtime_begun_between(data, time_us - slack_us, time_us + slack_us) if gap.resource in names
-    ]
-
-
-@per_cluster
-def _run_ends_and_gap_begins(data: ClusterData) -> tuple[TimeIndex[RunInterval], TimeIndex[Downtime]]:
-    intervals = TimeIndex(
-        all_run_intervals(data), lambda interval: (interval.end_us or END_OF_TIME, interval.end_us or END_OF_TIME)
-    )
-    return intervals, TimeIndex(downtime(data), lambda gap: (gap.begin_us, gap.begin_us))
 
 
 @per_cluster
@@ -177,7 +156,18 @@ def _first_sign_of_outage(data: ClusterData, name: str, before_us: int) -> Timed
         and period.begin_us < before_us
         and _shows_outage(period, will_run=before_us < END_OF_TIME)
     ]
+    signs += (period for period in _ends_of_earlier_runs(data, name) if period.begin_us <= before_us)
     return min(signs, key=lambda period: period.begin_us, default=None)
+
+
+def _ends_of_earlier_runs(data: ClusterData, name: str) -> Iterator[TimedResourcePeriod]:
+    """Yield the stop, or the loss of a node, that ended a run whose start precedes the logs."""
+    if name in multi_node_resources(data):
+        return
+    for periods in history_of(data).periods[name].values():
+        if ends_earlier_run(data, periods):
+            ends = (each for each in periods[:2] if each.state == State.STOPPED or each.cause == PeriodCause.LOST_NODE)
+            yield from filter(has_exact_begin, ends)
 
 
 def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:

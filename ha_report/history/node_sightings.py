@@ -20,6 +20,7 @@ from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, OcfRc, Sourc
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.boots import Boot, boots_by_node, without_pacemaker_since
 from ha_report.cluster.nodes.daemon_deaths import corosync_deaths
+from ha_report.cluster.nodes.departure_reports import confirmed_start
 from ha_report.cluster.nodes.departures import Departure
 from ha_report.cluster.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.cluster.nodes.membership_changes import LOST_STATES
@@ -114,6 +115,8 @@ def _from_own_logs(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
     for event in events_of(data, *states, *CONTROLLER_EVENTS):
         if event.writer:
             state, basis = states.get(event.kind, (Membership.ONLINE, WRITES_LOG))
+            if event.kind == "controller-state" and "-> S_IDLE" in event.text:  # only the DC gets there
+                basis = MEMBER
             yield _sighting_from(event, event.writer, state, basis, times.time_of(event)[0])
     latest = {event.writer: event for event in events_of(data, "membership", "stack-started")}
     for node, event in latest.items():
@@ -170,7 +173,9 @@ def _from_peer_logs(data: ClusterData) -> Iterator[Sighting]:
 
 
 def _result_after_loss(data: ClusterData, departure: Departure) -> Event | None:
-    """Return a later success on a lost remote node: one side of a split can lose it while the other stays connected."""
+    """Return a later success on a lost node.  One side of a split can lose a remote node while the other keeps it."""
+    if departure.back_us is None and departure.node not in remote_nodes(data):
+        return confirmed_start(data, departure.node, departure.reports, END_OF_TIME - 1)
     if departure.kind != "lost" or departure.back_us or departure.node not in remote_nodes(data):
         return None
     reporters = {report.writer for report in departure.reports}

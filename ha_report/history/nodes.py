@@ -117,7 +117,7 @@ def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
             not (has_stopped and _is_same_log(before, sighting)) and old not in _ENDED_BY_ANY_ACTIVITY
         )
     elif sighting.basis == MEMBER_LIST:
-        is_unchanged = old not in AWAY_STATES
+        is_unchanged = old not in AWAY_STATES and (old, new) != (Membership.UNKNOWN, Membership.ONLINE)
     elif sighting.basis in (JOINED, MEMBER):
         is_unseen = old == Membership.UNCLEAN and not before.is_exact  # it had not been seen yet
         is_reported = sighting.basis == JOINED and old in (Membership.UNCLEAN, Membership.FENCED)

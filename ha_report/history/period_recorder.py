@@ -15,6 +15,7 @@ from ha_report.cluster.time_tolerances import (
     ROUNDING,
     STATUS_AGE,
 )
+from ha_report.history.earlier_runs import LostResource, is_failed_monitor
 from ha_report.history.log_times import LogTimes
 from ha_report.history.mode_switches import left_resources_running
 from ha_report.history.model import (
@@ -60,7 +61,7 @@ class Removal(NamedTuple):
     begins: bool
 
 
-StateEvidence = Observation | NodePeriod | Removal | ClusterStatus
+StateEvidence = Observation | LostResource | NodePeriod | Removal | ClusterStatus
 
 
 class PeriodRecorder:
@@ -80,6 +81,9 @@ class PeriodRecorder:
         """Add the next piece of evidence."""
         if isinstance(evidence, Observation):
             self._add_result(evidence)
+        elif isinstance(evidence, LostResource):
+            if self._last_period(evidence.observation.resource, evidence.observation.node) is None:
+                self._observe(evidence.observation)
         elif isinstance(evidence, NodePeriod):
             self._membership[evidence.node] = evidence.state
             self._add_node(evidence)
@@ -289,9 +293,8 @@ class PeriodRecorder:
         if observation.operation in ("start", "promote", "migrate_from"):
             return PeriodCause.PLACEMENT
         if observation.operation == "monitor":
-            if before is not None and before.state in RUNNING_STATES and observation.state not in RUNNING_STATES:
-                return PeriodCause.FAILURE
-            return None
+            was_running = before.state in RUNNING_STATES if before else is_failed_monitor(self._data, observation)
+            return PeriodCause.FAILURE if was_running and observation.state not in RUNNING_STATES else None
         if observation.time_us is None:
             return None
         since_us = before.begin_us if before else None

@@ -16,6 +16,7 @@ from ha_report.cluster.time_order import known_times, with_times
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.history.dc_and_modes import node_mode_spans
 from ha_report.history.disabled_periods import REMOVED, disabled_or_removed_spans
+from ha_report.history.earlier_runs import lost_resources
 from ha_report.history.log_times import LogTimes
 from ha_report.history.model import Membership, NodePeriod, Observation, ResourcePeriod, Span
 from ha_report.history.nodes import node_periods
@@ -103,6 +104,10 @@ def _timed_evidence(
         yield time_us or last_us, 0, result
     for begin_us, period in _node_changes(data, nodes):
         yield begin_us, 1, period._replace(begin_us=begin_us)
+    for departure in departures(data):
+        if departure.kind in ("lost", "fenced"):
+            silent_us = _stopped_answering_us(data, departure)
+            yield from ((silent_us, 0, lost) for lost in lost_resources(data, departure, silent_us))
     for name, spans in unwanted.items():
         for span in (span for span in spans if span.what == REMOVED):
             yield span.begin_us, 2, Removal(name, span, begins=True)

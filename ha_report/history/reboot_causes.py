@@ -273,7 +273,10 @@ def _sbd_reset_reasons(data: ClusterData, boot: Boot, sbd_reports: Mapping[str, 
 
 
 def _clean_shutdown_line(boot: Boot) -> Source | None:
-    return next((Source(line.file, line.line) for line in boot.tail if _CLEAN_SHUTDOWN.search(line.text)), None)
+    lines = [line for line in boot.tail if _CLEAN_SHUTDOWN.search(line.text)]
+    if any("Stopped target " in line.text for line in boot.tail):  # the logger may be stopped before the last steps
+        lines += (line for line in boot.tail[-1:] if "syslogd" in line.text and "exiting on signal 15" in line.text)
+    return Source(lines[0].file, lines[0].line) if lines else None
 
 
 def _request_before(data: ClusterData, boot: Boot) -> ShutdownRequest | None:

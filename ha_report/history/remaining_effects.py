@@ -23,7 +23,7 @@ from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.cluster.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.cluster.operations.folded_failures import failures_of_resource
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.repeats import are_apart, recovery_after
+from ha_report.cluster.operations.repeats import recovery_after
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import CLUSTER_AFTER_BOOT, STATUS_UPDATE_DELAY
 from ha_report.history.degraded_and_flapping import flapping_services
@@ -133,10 +133,8 @@ def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
     failed_us = microseconds(last)
     recovered_us = recovery_after(data, failure.resource, failed_us)
     runs_now = resource_location(data, failure.resource).runs and not may_still_run(data, failure)
-    is_earlier_incident = are_apart(
-        data, failure.operations[-1], failures_of_resource(data, failure.resource)[-1].first
-    )
-    if not (runs_now or (recovered_us and is_earlier_incident)):
+    latest_us = failures_of_resource(data, failure.resource)[-1].time_us
+    if not (runs_now or (recovered_us and latest_us and recovered_us < latest_us)):
         return None
     start = next_start(data, failure.resource, failure.node, failed_us)
     started_us = start.begin_us if start else None

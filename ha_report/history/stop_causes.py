@@ -9,10 +9,10 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import CHANGE_TO_DECISION, LONGEST_STOP, ROUNDING
 from ha_report.history.model import PeriodCause, Span
 from ha_report.history.time_bounds import last_of
+from ha_report.history.transitions import STOPPING_ACTIONS
 
 _SHUTDOWN_KINDS = ("stack-stopping", "node-shutdown-requested", "node-shutdown-planned")
 _DEPENDENCY_REASONS = ("required ", "colocation with", "unrunnable ")  # in the scheduler's "due to ..."
-_STOPPING_ACTIONS = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
 
 
 class StopCauses:
@@ -39,7 +39,7 @@ class StopCauses:
         ):
             return PeriodCause.REQUEST
         plans = timed_between(events_about(self._data, [resource], "action-planned"), begin_us - ROUNDING, time_us)
-        plan = next((plan for plan in reversed(plans) if plan.operation in _STOPPING_ACTIONS), None)
+        plan = next((plan for plan in reversed(plans) if plan.operation in STOPPING_ACTIONS), None)
         return None if plan is None else self._cause_of_plan(plan)
 
     def _cause_of_plan(self, plan: TimedEvent) -> PeriodCause | None:

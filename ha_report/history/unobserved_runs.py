@@ -93,6 +93,13 @@ def unobserved_times(data: ClusterData, resource: str, node: str, begin_us: int,
     return [span for span in times if span[1] - span[0] > ROUND_TRIP]
 
 
+def unlogged_spans(data: ClusterData, begin_us: int, end_us: int) -> list[SpanUs]:
+    """Return the times around a period in which no log would show the operations of some node."""
+    nodes = _nodes_with_log_gaps(data)
+    gaps = merge_spans(span for node in nodes for span in _log_gaps(data, node).overlapping(begin_us, end_us))
+    return [span for span in gaps if span[1] - span[0] > ROUND_TRIP]
+
+
 def may_have_run_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
     """Return until when a resource may have run between two known runs; None if it certainly did not.
 

@@ -5,15 +5,24 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, QUICK_RECOVERY, SETTLED
 from ha_report.facts.all_facts import facts_following
-from ha_report.facts.effects import INTENDED_DOWNTIME, TRANSFERS
+from ha_report.facts.effects import FENCING_RESULTS, INTENDED_DOWNTIME, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_failures import failed_facts
 from ha_report.history.time_bounds import Bounds, first_of, within
 from ha_report.incidents.linked_sets import representatives
 from ha_report.incidents.model import Incident, likely_length_us
 from ha_report.incidents.outage_phases import PhaseKind, phases_of
-from ha_report.incidents.planned_work import is_meant_to_stop, planned_periods, request_before, return_before
+from ha_report.incidents.planned_work import (
+    first_shutdowns,
+    is_meant_to_stop,
+    planned_periods,
+    request_before,
+    return_before,
+)
+from ha_report.incidents.recorded_reasons import aborting_failure
 from ha_report.incidents.service_downtime import service_outages
 from ha_report.incidents.trouble_pieces import TroublePiece, outage_piece, trouble_pieces
 
@@ -34,16 +43,17 @@ def incidents_of(data: ClusterData) -> list[Incident]:
 
 def planned_work_of(data: ClusterData) -> list[Incident]:
     """Return the planned work in order of time.  All that one request moved is one piece of work."""
-    by_request = {
-        period: [TroublePiece(order_of(period), period.span[1], frozenset(), [period], lasts=period.lasts)]
-        for period in planned_periods(data)
-    }
+    by_request: dict[Fact, list[TroublePiece]] = {}
+    firsts = first_shutdowns(data)
+    for period in planned_periods(data):
+        piece = TroublePiece(order_of(period), period.span[1], frozenset(), [period], lasts=period.lasts)
+        by_request.setdefault(firsts.get(period, period), []).append(piece)
     work = []
     for group in _groups(data):
         if not _is_planned(data, group):
             continue
         if request := _request(data, group):
-            by_request.setdefault(request, []).extend(group)
+            by_request.setdefault(firsts.get(request, request), []).extend(group)
         else:
             work.append(_incident(data, group, None, None))
     work += [_incident(data, group, None, request) for request, group in by_request.items()]
@@ -59,13 +69,27 @@ def is_in_window(data: ClusterData, incident: Incident) -> bool:
     return begin_us == END_OF_TIME or data.asked.meets(begin_us, end_us)
 
 
+def are_of_one_incident(data: ClusterData, first: Failure, second: Failure) -> bool:
+    """Say whether two failures belong to the same incident.  One without a time may belong to any."""
+    if first is second or first.time_us is None or second.time_us is None:
+        return True
+    positions, facts = _positions_by_trouble(data), failed_facts(data)
+    return positions[facts[first].id] == positions[facts[second].id]
+
+
+@per_cluster
+def _positions_by_trouble(data: ClusterData) -> dict[str, int]:
+    groups = enumerate(_groups(data))
+    return {piece.trouble.id: position for position, group in groups for piece in group if piece.trouble}
+
+
 @per_cluster
 def _groups(data: ClusterData) -> list[list[TroublePiece]]:
     """Return the pieces that belong together, in order of time."""
     pieces = [*trouble_pieces(data), *(outage_piece(data, outage) for outage in service_outages(data))]
     pieces.sort(key=lambda piece: piece.begin_us)
     positions = range(len(pieces))
-    links = [*_links_by_fact(pieces), *_links_by_time(data, pieces)]
+    links = [*_links_by_fact(pieces), *_links_by_record(data, pieces), *_links_by_time(data, pieces)]
     groups = grouped(positions, representatives(positions, links).get).values()
     firsts = representatives(positions, [*links, *_links_by_rebalancing(data, pieces, groups)])
     return [[pieces[position] for position in group] for group in grouped(positions, firsts.get).values()]
@@ -113,6 +137,20 @@ def _links_by_fact(pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
                 yield holders[fact.id], position
 
 
+def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
+    """Link each outage to the failure that aborted the transition, and to the others of the same loss of quorum."""
+    holders = {piece.trouble.id: position for position, piece in enumerate(pieces) if piece.trouble}
+    for position, piece in enumerate(pieces):
+        if piece.outage is None or _is_intended(piece):
+            continue
+        first = piece.outage.facts[0]
+        if first.follows is None and (failure := aborting_failure(data, first)):
+            yield holders[failure.id], position
+        for fact in piece.outage.facts:
+            if fact.how == "no quorum" and fact.follows:
+                yield holders.setdefault(fact.follows, position), position
+
+
 def _links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
     """Link each piece to the one of the same subject that ended last, unless the cluster had settled since."""
     effects = {fact.id for piece in pieces if piece.trouble for fact in piece.shared}
@@ -141,7 +179,7 @@ def _continues(data: ClusterData, piece: TroublePiece, end_us: int, *, is_troubl
     if piece.begin_us - end_us > SETTLED:
         return False
     if piece.outage and not is_trouble:
-        return request_before(data, piece.outage, end_us) is None
+        return request_before(data, piece.outage.facts[0], end_us) is None
     return after_trouble
 
 
@@ -151,10 +189,19 @@ def _is_intended(piece: TroublePiece) -> bool:
 
 def _request(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
     """Return what made the cluster stop the first service, if no trouble did."""
-    outage = group[0].outage
-    if outage is None or outage.facts[0].follows:
+    stop = _first_stop(group)
+    return stop and (request_before(data, stop) or return_before(data, stop))
+
+
+def _first_stop(group: Sequence[TroublePiece]) -> Fact | None:
+    """Return the stop of a healthy resource with which a group began: its outage, or else its failure."""
+    outage = group[0].outage.facts[0] if group[0].outage else None
+    if outage and (outage.follows is None or outage.how == "request"):
+        return outage
+    first = min((piece.trouble for piece in group if piece.trouble), key=_cause_first, default=None)
+    if first is None or first.kind is not FactKind.FAILED or first.detail not in ("stop", "demote", "migrate_to"):
         return None
-    return request_before(data, outage) or return_before(data, outage)
+    return first._replace(begin=within(group[0].begin_us, first.time_us)) if first.time_us else None
 
 
 def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
@@ -202,8 +249,12 @@ def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | No
     )
 
 
-def _cause_first(trouble: Fact) -> tuple[int, bool]:
-    """Order by time.  Where a log has whole seconds, a failed monitor precedes the stop and start that recover from it."""
+def _cause_first(trouble: Fact) -> tuple[int, int]:
+    """Order by time, and within a whole second by what causes what.  Fencing answers the troubles that lie close to it."""
+    if trouble.kind in (FactKind.FENCING_REQUESTED, *FENCING_RESULTS) or trouble.how == "fenced":
+        return order_of(trouble) + CLOCK_SKEW, 2 + (trouble.kind is not FactKind.FENCING_REQUESTED)
+    if trouble.kind is FactKind.DAEMON_DIED:
+        return order_of(trouble), -1
     return order_of(trouble), trouble.kind is FactKind.FAILED and trouble.detail != "monitor"
 
 

@@ -40,15 +40,19 @@ class Incident(NamedTuple):
         return self.number is None
 
     @property
+    def may_be_planned(self) -> bool:
+        """Whether services stopped and came back for no visible reason: a system log lacks most requests."""
+        is_explained = self.troubles or self.request or any(fact.how == "failure" for fact in self.facts)
+        return not (self.is_planned or self.lasts or is_explained)
+
+    @property
     def span(self) -> tuple[int, int]:
         """The longest period that it may have covered."""
         return self.begin.earliest_us or self.begin.latest_us or END_OF_TIME, self.end_us or END_OF_TIME
 
     @property
     def main_outage(self) -> ServiceOutage | None:
-        """The longest outage; of planned work, the first, as the others only follow from it."""
-        if self.is_planned:
-            return next(iter(self.outages), None)
+        """The longest outage."""
         return max(self.outages, key=lambda outage: (outage.end is None, likely_length_us(outage.length)), default=None)
 
     @property

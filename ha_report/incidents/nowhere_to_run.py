@@ -124,7 +124,7 @@ def _reasons_of_scheduler(data: ClusterData, outage: ServiceOutage, span: _Span)
 def _reasons_in_logs(data: ClusterData, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
     """Yield the change after which the scheduler stopped a service, if it then had nothing left to do."""
     time_us, first = sum(span) // 2, outage.facts[0]
-    request = request_before(data, outage)
+    request = request_before(data, outage.facts[0])
     if request is None or request.kind is not FactKind.CHANGED:
         return
     if first.kind is not FactKind.DOWN or first.follows or first.how not in ("placement", None):

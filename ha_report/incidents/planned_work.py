@@ -4,12 +4,15 @@ from ha_report.cluster.changes.model import CONFIGURATION_KINDS, RULE
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import TimeIndex
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED
+from ha_report.cluster.grouping import in_runs
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ORDERLY_STOP, ROUNDING, SETTLED
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.model import ServiceOutage
+from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure
 from ha_report.incidents.trouble_pieces import onset_us
 
 
@@ -24,22 +27,49 @@ def planned_periods(data: ClusterData) -> list[Fact]:
     ]
 
 
-def request_before(data: ClusterData, outage: ServiceOutage, since_us: int = 0) -> Fact | None:
-    """Return the last request shortly before an outage, and after `since_us`, that can have stopped its service."""
-    if shutdown := _shutdowns_by_outage(data).get(outage.facts[0].id):
+@per_cluster
+def first_shutdowns(data: ClusterData) -> dict[Fact, Fact]:
+    """Map each shutdown to the first of those with which it stopped the cluster, or several of its nodes, at once."""
+
+    def is_together(run: list[Fact], shutdown: Fact) -> bool:
+        return order_of(shutdown) < min(run[0].span[1], order_of(run[0]) + ORDERLY_STOP)
+
+    shutdowns = (fact for fact in planned_periods(data) if fact.kind is FactKind.ABSENT)
+    return {shutdown: run[0] for run in in_runs(shutdowns, is_together) for shutdown in run}
+
+
+def request_before(data: ClusterData, stop: Fact, since_us: int = 0) -> Fact | None:
+    """Return the request behind an outage or a failed stop, if it was made after `since_us`.
+
+    That is the change that aborted the transition.  Without that record, it is the last request that fits in time.
+    """
+    if shutdown := _shutdowns_by_outage(data).get(stop.id):
         return shutdown
-    first_us = max(since_us, onset_us(outage.begin) - SETTLED)
-    family = family_of(data, outage.service)
-    for _, request in reversed(_requests(data).overlapping(first_us, order_of(outage.facts[0]) + ROUNDING)):
+    if aborting_failure(data, stop):
+        return None
+    if change := aborting_change(data, stop):
+        first_us = last_us = order_of(change)
+    else:
+        first_us, last_us = _decided_us(data, stop) - SETTLED, order_of(stop) + ROUNDING
+    if last_us < since_us:
+        return None
+    family = family_of(data, str(stop.resource))
+    for _, request in reversed(_requests(data).overlapping(max(since_us, first_us), last_us)):
         if request.resource is None or family_of(data, request.resource) == family:
             return request
-    return None
+    return change
 
 
-def return_before(data: ClusterData, outage: ServiceOutage) -> Fact | None:
-    """Return the absence or ban that ended just before an outage, so that the service moved back."""
-    span = onset_us(outage.begin) - SETTLED, order_of(outage.facts[0]) + CLOCK_SKEW
-    family = family_of(data, outage.service)
+def _decided_us(data: ClusterData, stop: Fact) -> int:
+    """Return when the cluster set out to stop a resource, which may first wait for others."""
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    return min(decision.time_us, onset_us(stop.begin)) if decision else onset_us(stop.begin)
+
+
+def return_before(data: ClusterData, stop: Fact) -> Fact | None:
+    """Return the absence or ban that ended just before a stop, so that the service moved back."""
+    span = _decided_us(data, stop) - SETTLED, order_of(stop) + CLOCK_SKEW
+    family = family_of(data, str(stop.resource))
     ended = _ended_obstacles(data).overlapping(*span)
     return next((fact for fact in ended if not fact.resource or family_of(data, fact.resource) == family), None)
 

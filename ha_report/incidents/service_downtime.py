@@ -2,14 +2,17 @@
 
 from collections.abc import Sequence
 
+from ha_report.cluster.changes.model import ADDED, RESOURCE
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.facts.all_facts import fact_with_id, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
-from ha_report.facts.interruptions import Interruption, interruptions
+from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.planned_stops import planned_stop_before
+from ha_report.history.mode_switches import configuration_changes
 from ha_report.history.model import PeriodCause
+from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, first_of, within
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage, total_length
@@ -26,9 +29,9 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
         if service and _interrupts_service(data, fact):
             by_service.setdefault((service.name, fact.how in INTENDED_DOWNTIME), []).append(fact)
     outages = (
-        _service_outage(data, name, interruption)
+        _service_outage(data, name, joined, spanning_outage(joined))
         for (name, _), facts in by_service.items()
-        for interruption in _joined(interruptions(facts))
+        for joined in _joined(interruptions(facts))
     )
     return sorted(outages, key=lambda outage: order_of(outage.facts[0]))
 
@@ -42,8 +45,8 @@ def with_planned_stop(data: ClusterData, outage: ServiceOutage) -> ServiceOutage
     end_us = max(fact.span[1] for fact in outage.facts)
     # The parts that were enabled with it; one that stays disabled may have been so for months.
     stops = [fact for fact in planned.facts if stop.span[1] <= fact.span[1] <= end_us and fact.end]
-    whole = interruptions(stops)[0].combined._replace(end=outage.end)
-    extended = _service_outage(data, outage.service, Interruption([*stops, *outage.facts], whole))
+    whole = spanning_outage(interruptions(stops)[0])._replace(end=outage.end)
+    extended = _service_outage(data, outage.service, [*stops, *outage.facts], whole)
     return extended._replace(includes_planned_stop=True)
 
 
@@ -52,16 +55,14 @@ def _outages_by_fact(data: ClusterData) -> dict[str, ServiceOutage]:
     return {fact.id: outage for outage in service_outages(data) for fact in outage.facts}
 
 
-def _joined(parts: Sequence[Interruption]) -> list[Interruption]:
+def _joined(parts: Sequence[list[Fact]]) -> list[list[Fact]]:
     """Join an interruption with the next if that may have begun first, as when an address moves during a demotion."""
-    joined: list[Interruption] = []
+    joined: list[list[Fact]] = []
     for part in parts:
-        facts, whole = part
-        while joined and onset_us(whole.begin) < onset_us(joined[-1].combined.begin):
-            earlier = joined.pop()
-            facts = [*facts, *earlier.outages]
-            whole = whole._replace(begin=Bounds(whole.begin.earliest_us, earlier.combined.begin.latest_us))
-        joined.append(Interruption(sorted(facts, key=order_of), whole))
+        facts, begin_us = part, onset_us(spanning_outage(part).begin)
+        while joined and begin_us < onset_us(spanning_outage(joined[-1]).begin):
+            facts = joined.pop() + facts
+        joined.append(facts)
     return joined
 
 
@@ -70,12 +71,21 @@ def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
     if outage.kind is FactKind.UNSEEN:
         return outage.follows is not None
     if outage.lasts and outage.how not in INTENDED_DOWNTIME:
-        return outage.resource not in stopped_as_configured(data)
+        return outage.resource not in stopped_as_configured(data) and not _rests_with_disabled_part(data, outage)
     return outage.node is not None or outage.follows is not None or outage.how == PeriodCause.DEPENDENCY.value
 
 
-def _service_outage(data: ClusterData, service: str, interruption: Interruption) -> ServiceOutage:
-    facts, whole = interruption
+def _rests_with_disabled_part(data: ClusterData, outage: Fact) -> bool:
+    """Say whether a resource was never seen to run or to fail, and another part of its service is disabled."""
+    service = service_of(data, str(outage.resource))
+    if service is None or outage.node or outage.follows:
+        return False
+    return any(history_of(data).disabled_or_removed(name) == "disabled" for name in service.resources)
+
+
+def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whole: Fact) -> ServiceOutage:
+    if whole.begin.earliest_us is None and whole.node is None:
+        whole = whole._replace(begin=Bounds(_created_us(data, whole), whole.begin.latest_us))
     counted = [_since_failed_check(data, fact) for fact in facts]
     begin = within(
         whole.begin.earliest_us, first_of(whole.begin.latest_us, *(fact.begin.latest_us for fact in counted))
@@ -87,6 +97,20 @@ def _service_outage(data: ClusterData, service: str, interruption: Interruption)
     return ServiceOutage(
         service=service, facts=tuple(facts), begin=begin, end=whole.end, length=length, elapsed=elapsed
     )
+
+
+def _created_us(data: ClusterData, outage: Fact) -> int | None:
+    """Return when the resource of an outage had been added, if the logs show it: it was not down before."""
+    time_us = _creation_times(data).get(str(outage.resource))
+    return time_us if time_us and time_us <= order_of(outage) else None
+
+
+@per_cluster
+def _creation_times(data: ClusterData) -> dict[str, int]:
+    changes, first_resources_us = configuration_changes(data)
+    added = (change for change in reversed(changes) if (change.kind, change.effect) == (RESOURCE, ADDED))
+    times = dict.fromkeys(history_of(data).periods, first_resources_us) if first_resources_us else {}
+    return times | {change.subject: change.since_us or change.time_us for change in added}
 
 
 def _since_failed_check(data: ClusterData, outage: Fact) -> Fact:
@@ -101,7 +125,9 @@ def _since_failed_check(data: ClusterData, outage: Fact) -> Fact:
 
 def _certain_downtime_us(data: ClusterData, facts: Sequence[Fact]) -> int | None:
     """Return for how long the files show a part to be down."""
-    spans = (part.combined for part in interruptions(fact for fact in facts if fact.kind is not FactKind.UNSEEN))
+    spans = (
+        spanning_outage(part) for part in interruptions(fact for fact in facts if fact.kind is not FactKind.UNSEEN)
+    )
     end_of_files = Bounds(data.window_us[1], None)
     return total_length(span._replace(end=span.end or end_of_files).length for span in spans).earliest_us
 

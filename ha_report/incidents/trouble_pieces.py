@@ -6,10 +6,12 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP, ROUNDING, SETTLED, WIDEST_RANGE
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.nodes.fencing import fencings
+from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP, MAX_FENCING_RETRY_GAP, ROUNDING, SETTLED, WIDEST_RANGE
 from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
-from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.history.absences import Onset
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.client_services import family_of
@@ -106,6 +108,12 @@ def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]
     if fact.kind in (FactKind.PING_LOST, FactKind.DAEMON_DIED):
         stopped = facts_during(data, (begin_us, end_us + ATTRIBUTE_TO_STOP), *OUTAGES)
         shared += [outage for outage in stopped if outage.node == fact.node and order_of(outage) >= begin_us]
+    if _is_from_fencing_history(data, fact):
+        shared = [
+            each for each in shared if each.lasts or abs(order_of(each) - order_of(fact)) <= MAX_FENCING_RETRY_GAP
+        ]
+        if not fact.lasts and end_us - order_of(fact) > MAX_FENCING_RETRY_GAP:
+            end_us = order_of(fact)
     subjects: set[str | None] = {MEMBERSHIP}
     for piece in failures.overlapping(*around):
         if piece.trouble and fact.node in (None, piece.trouble.node):
@@ -118,3 +126,14 @@ def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]
         trouble=fact,
         lasts=fact.lasts and fact.kind in _UNSETTLING,
     )
+
+
+def _is_from_fencing_history(data: ClusterData, fact: Fact) -> bool:
+    """Say whether only a status dates a fencing.  It lists those of months, but not the node's returns in between."""
+    return bool(fact.sources) and fact.sources[0] in _fencing_history(data)
+
+
+@per_cluster
+def _fencing_history(data: ClusterData) -> set[Source]:
+    results = (result for fencing in fencings(data) if fencing.is_from_status_only for result in fencing.results)
+    return set(distinct_sources(*results))

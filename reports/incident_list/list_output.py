@@ -2,11 +2,12 @@
 
 import json
 import math
+import shlex
 from collections.abc import Iterator, Sequence
 from datetime import timezone
 from typing import NamedTuple
 
-from ha_report.times import TimeWord, local, utc
+from ha_report.times import SECOND, TimeWord, local, utc
 from ha_report.translation import Phrase
 from ha_report.wording.times import length_text
 from reports.exports.incidents_json import incident_entry
@@ -19,6 +20,7 @@ from reports.text.formatting import window_text
 from reports.text.local_times import in_zone
 
 SCHEMA = "ha-report-list/1"
+_SHORTEST_PERIOD = 24 * 3600 * SECOND  # a percentage of less time would mislead
 
 
 class IncidentList(NamedTuple):
@@ -56,8 +58,8 @@ def _service_entry(row: ServiceAvailability) -> dict[str, object]:
     }
 
 
-def lines(listing: IncidentList, terminal: Terminal, *, wraps: bool) -> Iterator[str]:
-    """Yield the tables.  With `wraps`, a last column that does not fit goes below its row."""
+def lines(listing: IncidentList, terminal: Terminal, arguments: Sequence[str], *, wraps: bool) -> Iterator[str]:
+    """Yield the tables, and the next command with `arguments`.  With `wraps`, a last column that does not fit goes below its row."""
     listing = in_zone(listing, listing.zone)
     when = Phrase("When ({zone})", zone=listing.zone.tzname(None))
     head = when, Phrase("Service"), Phrase("Downtime"), Phrase("The cluster")
@@ -74,11 +76,25 @@ def lines(listing: IncidentList, terminal: Terminal, *, wraps: bool) -> Iterator
         period = window_text((local(listing.period[0], listing.zone), local(listing.period[1], listing.zone)))
         yield from terminal.heading(terminal.say("Totals for {period}", period=period))
         titles = Phrase("Service"), Phrase("Incidents"), Phrase("Downtime"), Phrase("Planned"), Phrase("Availability")
-        yield from _table([titles, *map(_total_cells, listing.services)], terminal, wraps=False)
+        totals = [titles, *map(_total_cells, listing.services)]
+        if listing.period[1] - listing.period[0] < _SHORTEST_PERIOD:
+            totals = [row[:-1] for row in totals]
+        yield from _table(totals, terminal, wraps=False)
     if listing.notes:
         yield ""
     for note in listing.notes:
-        yield from terminal.wrapped(note, "! ", "  ")
+        yield from terminal.wrapped(note, "! ", "  ", cuts_words=False)
+    yield from _next_command(listing, terminal, arguments)
+
+
+def _next_command(listing: IncidentList, terminal: Terminal, arguments: Sequence[str]) -> Iterator[str]:
+    words = ["ha-report", "show", *arguments]
+    if listing.incidents:
+        yield from terminal.heading(terminal.say("To explain the latest incident"))
+        words += "--incident", str(listing.incidents[-1].number)
+    else:
+        yield from terminal.heading(terminal.say("To see the state of the cluster"))
+    yield "  " + one_line(shlex.join(words))
 
 
 def _cells(entry: IncidentEntry, zone: timezone) -> tuple[str, ...]:
@@ -111,4 +127,4 @@ def _table(rows: Sequence[Sequence[str]], terminal: Terminal, *, wraps: bool) ->
         line = "  ".join(map(padded, cells_in_line, widths)).rstrip()
         yield line if number else terminal.paint(line, "soft")
         if is_split and number:
-            yield from terminal.wrapped(cells[-1], "     ")
+            yield from terminal.wrapped(cells[-1], "     ", cuts_words=False)

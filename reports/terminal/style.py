@@ -39,12 +39,14 @@ class Terminal(NamedTuple):
             return f"\x1b[{COLOURS[style]}m{text}\x1b[0m"
         return text
 
-    def wrapped(self, text: str, first: str = "", later: str | None = None, style: str | None = None) -> list[str]:
+    def wrapped(
+        self, text: str, first: str = "", later: str | None = None, style: str | None = None, *, cuts_words: bool = True
+    ) -> list[str]:
         """Translate and wrap a text; `first` is the indent of the first line, `later` that of the others."""
         plain = one_line(self.say.text(text))
         if later is None:
             later = first
-        lines = wrapped(plain, self.width, first, later)
+        lines = wrapped(plain, self.width, first, later, cuts_words=cuts_words)
         return [self.paint(line, style) for line in lines]
 
     def heading(self, title: str) -> tuple[str, str]:
@@ -63,12 +65,20 @@ class Terminal(NamedTuple):
         return re.sub("|".join(patterns), paint, "\n".join(lines)).split("\n")
 
 
-def wrapped(text: str, width: int, first: str, later: str) -> list[str]:
-    """Return lines of at most `width` columns; `first` begins the first line, `later` the others.  Longer words are cut."""
+def wrapped(text: str, width: int, first: str, later: str, *, cuts_words: bool = True) -> list[str]:
+    """Return lines of at most `width` columns; `first` begins the first line, `later` the others.  Longer words are cut, or stick out."""
     if max(text, default="") < _FIRST_WIDE or not re.search(_WIDE, text):
-        return textwrap.wrap(text, width, initial_indent=first, subsequent_indent=later, break_on_hyphens=False)
+        return textwrap.wrap(
+            text,
+            width,
+            initial_indent=first,
+            subsequent_indent=later,
+            break_on_hyphens=False,
+            break_long_words=cuts_words,
+        )
     lines = [first]
-    for unit in _unbreakable_units(text, width - max(display_width(first), display_width(later))):
+    longest = width - max(display_width(first), display_width(later)) if cuts_words else display_width(text)
+    for unit in _unbreakable_units(text, longest):
         if display_width(lines[-1]) + display_width(unit.rstrip()) > width:
             lines[-1] = lines[-1].rstrip()
             lines.append(later)

@@ -22,6 +22,7 @@ from ha_report.cluster.changes.tickets_and_dates import rule_date_changes, ticke
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
 from ha_report.cluster.time_tolerances import (
     COMMAND_CHANGES_CIB,
     COMMAND_CHANGES_FILE,
@@ -51,7 +52,8 @@ def changes_of(data: ClusterData) -> tuple[Change, ...]:
     dates = [
         change for change in rule_date_changes(data) if change.time_us > constraint_edit_times.get(change.subject, 0)
     ]
-    changes = [*cib_changes, *ticket_changes(data), *dates, *node_changes(data)]
+    named = (_with_node_name(data, change) for change in cib_changes)
+    changes = [*named, *ticket_changes(data), *dates, *node_changes(data)]
     if not changes:
         return ()
     begin_us, set_up_us = _input_begin_us(data), _end_of_set_up_us(data, first_resources_us)
@@ -61,6 +63,13 @@ def changes_of(data: ClusterData) -> tuple[Change, ...]:
         if change.time_us > set_up_us and (change.kind != FILE or change.time_us >= begin_us)
     )
     return tuple(_merge_with_commands(sorted(relevant, key=lambda change: change.time_us)))
+
+
+def _with_node_name(data: ClusterData, change: Change) -> Change:
+    """Name the node whose attribute changed: without a CIB, a change has only its id."""
+    if change.subject.isdecimal() and change.name_text.startswith("attributes "):
+        return change._replace(subject=node_names(data).get(change.subject) or label_for_node_id(change.subject))
+    return change
 
 
 def _input_begin_us(data: ClusterData) -> int:

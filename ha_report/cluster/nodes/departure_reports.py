@@ -1,7 +1,7 @@
 """Groups the lines in which nodes report the loss of another node, so that each group is one departure."""
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -11,12 +11,13 @@ from ha_report.cluster.event_lookups import (
     distinct_events,
     events_of,
     has_time,
+    logged_about,
     logged_by,
     time_or_end,
     timed_between,
     written_by,
 )
-from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.membership_changes import (
     LOST_STATES,
@@ -132,12 +133,20 @@ def _is_new_departure(data: ClusterData, node: str, reports: list[TimedEvent], e
         return False
     until_us = time_us - NEW_MEMBERSHIP
     starts = between(written_by(data, node, ("stack-started",)), last_us, until_us)
-    has_restarted = bool(starts) and time_us - last_us > LOSS_REPORTED
+    has_restarted = bool(starts or confirmed_start(data, node, reports, until_us)) and time_us - last_us > LOSS_REPORTED
     is_new_reporter = all(report.writer != event.writer for report in reports)
     has_kept_running = is_new_reporter and peer_losses(
         data, node, {other.writer for other in reports}, last_us, last_us
     )
     return has_restarted or bool(has_kept_running) or time_us - reports[0].time_us > SHUTDOWN_ESCALATION
+
+
+def confirmed_start(data: ClusterData, node: str, reports: Sequence[TimedEvent], until_us: int) -> TimedEvent | None:
+    """Return the line in which a DC that had lost a node confirms a start there, so that the node must be back."""
+    reporters = {report.writer for report in reports}
+    results = logged_about(data, node, reports[-1].time_us + NEW_MEMBERSHIP, until_us, "action-confirmed")
+    starts = (result for result in results if result.operation == "start" and result.rc == OcfRc.OK)
+    return next((start for start in starts if start.writer in reporters), None)
 
 
 def peer_losses(data: ClusterData, node: str, others: set[str | None], time_us: int, end_us: int) -> list[TimedEvent]:

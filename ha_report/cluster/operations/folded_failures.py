@@ -24,7 +24,7 @@ from ha_report.cluster.model.core import (
 )
 from ha_report.cluster.operations.agent_log import begin_of_run
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.repeats import are_apart
+from ha_report.cluster.operations.repeats import is_repeat
 from ha_report.cluster.operations.reported_failures import has_result, inferred_failed_operations
 from ha_report.cluster.time_tolerances import (
     OUTPUT_AFTER_RESULT,
@@ -80,7 +80,7 @@ def failures(data: ClusterData) -> tuple[Failure, ...]:
             has_result(data, run[0]),
         )
         for equal in grouped(operations, _outcome_key).values()
-        for run in in_runs(equal, lambda run, operation: not are_apart(data, run[-1], operation))
+        for run in in_runs(equal, lambda run, operation: is_repeat(data, run[-1], operation))
     ]
     return tuple(sorted(folded, key=lambda failure: (_begin_us(failure), failure.resource)))
 

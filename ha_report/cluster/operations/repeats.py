@@ -1,6 +1,6 @@
-"""Decides whether two failures of a resource belong to one incident.
+"""Decides whether equal results of an operation are repeats of one failure.
 
-They do unless the resource ran well in between.  A series of quick failures with the same cause shows that it never did.
+They are unless the resource ran well in between.  A series of quick failures with the same cause shows that it never did.
 """
 
 from bisect import bisect_left
@@ -26,13 +26,13 @@ from ha_report.times import microseconds
 MIN_SERIES = 3  # failures
 
 
-def are_apart(data: ClusterData, first: FailedOperation, second: FailedOperation) -> bool:
-    """Say whether a failure, and a later one of the same resource, belong to different incidents."""
+def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation) -> bool:
+    """Say whether a result only repeats an earlier, equal one."""
     if first.time is None or second.time is None:
-        return False
+        return True
     first_us, second_us = microseconds(first.time), microseconds(second.time)
     starts = _lasting_starts(data, base_name(first.resource))
-    return second_us - first_us > FAILURES_APART or any_between(starts, first_us, second_us - SETTLED)
+    return second_us - first_us <= FAILURES_APART and not any_between(starts, first_us, second_us - SETTLED)
 
 
 def recovery_after(data: ClusterData, resource: str, time_us: int) -> int | None:

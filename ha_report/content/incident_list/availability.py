@@ -4,13 +4,15 @@ from collections import Counter
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, Window
+from ha_report.cluster.grouping import grouped
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import service_of, services_of
 from ha_report.incidents.model import Incident
-from ha_report.incidents.service_downtime import services_without_downtime
+from ha_report.incidents.service_downtime import service_outages, services_without_downtime
+from ha_report.incidents.unseen_time import unseen_us
 from reports.incident_list.model import ServiceAvailability
 
 
@@ -27,11 +29,14 @@ def covered_period(data: ClusterData, asked: Window) -> tuple[int, int] | None:
 def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceAvailability]:
     """Return the totals of all services in a period, the least available first.  Raises ImportError without pandas."""
     names, length_us = [service.name for service in services_of(data)], period[1] - period[0]
-    planned = _totals(planned_work_of(data), names, period)
+    doubtful = [incident for incident in incidents_of(data) if incident.may_be_planned]
+    planned = _totals([*planned_work_of(data), *doubtful], names, period)
     unmeasured = Counter(name for each in incidents_of(data) for name in services_without_downtime(data, each))
     unmonitored = _services_in_maintenance(data, period)
+    unseen = _unseen_times(data, period)
     rows = []
-    for name, (count, least_us, most_us) in _totals(incidents_of(data), names, period).items():
+    for name, (count, least_us, seen_us) in _totals(incidents_of(data), names, period).items():
+        most_us = min(seen_us + unseen[name], length_us)
         if unmeasured[name]:
             downtime, least_percent = Bounds(least_us, None), None
         else:
@@ -47,6 +52,16 @@ def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceA
             )
         )
     return rows
+
+
+def _unseen_times(data: ClusterData, period: tuple[int, int]) -> dict[str, int]:
+    """Return for each service how long it may have been down besides its known outages."""
+    outages = grouped(service_outages(data), lambda outage: outage.service)
+    times = {}
+    for service in services_of(data):
+        known = (fact.span for outage in outages.get(service.name, ()) for fact in outage.facts)
+        times[service.name] = unseen_us(data, service, period, known)
+    return times
 
 
 def _services_in_maintenance(data: ClusterData, period: tuple[int, int]) -> set[str]:
@@ -66,7 +81,13 @@ def _totals(incidents: Sequence[Incident], names: list[str], period: tuple[int, 
     import pandas as pd  # noqa: PLC0415 - the single file and the web page have none
 
     rows = [
-        (outage.service, position, outage.length.earliest_us, *outage.begin, *(outage.end or Bounds()))
+        (
+            outage.service,
+            position,
+            0 if incident.may_be_planned else outage.length.earliest_us,
+            *outage.begin,
+            *(outage.end or Bounds()),
+        )
         for position, incident in enumerate(incidents)
         for outage in incident.outages
     ]

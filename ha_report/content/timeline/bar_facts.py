@@ -6,7 +6,7 @@ from functools import partial
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.facts.all_facts import facts_of, facts_of_node, facts_of_resource
-from ha_report.facts.interruptions import interruptions
+from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.times import microseconds
@@ -88,4 +88,4 @@ def _with_outage(bar: Bar, facts: Sequence[Fact]) -> Bar:
         return bar._replace(outage=down[0])
     first, *others = interruptions(down)
     is_single_outage = not others and len({fact.resource for fact in down}) == len(down)
-    return bar._replace(outage=first.combined) if is_single_outage else bar
+    return bar._replace(outage=spanning_outage(first)) if is_single_outage else bar

@@ -12,7 +12,6 @@ from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.operations.failure_wording import NO_RESULT, failure_title, on_nodes_phrase
 from ha_report.cluster.operations.folded_failures import failures, lines_of_agent, result_lines
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.repeats import are_apart
 from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin_after_fencing
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
@@ -33,6 +32,7 @@ from ha_report.history.downtime import is_superseded
 from ha_report.history.last_state import resource_location
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
+from ha_report.incidents.all_incidents import are_of_one_incident
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, rank_of
 from ha_report.logs.lines.message_form import is_mentioned
 from ha_report.results.finding import Aspect, Finding, Part, Tested
@@ -58,7 +58,7 @@ def related_failures(
             continue
         operation = "" if whole else failure.operation
         runs = groups.setdefault((failure.resource, operation), [])
-        if runs and not are_apart(data, runs[-1][-1].operations[-1], failure.first):
+        if runs and are_of_one_incident(data, runs[-1][-1], failure):
             runs[-1].append(failure)
         else:
             runs.append([failure])

@@ -17,7 +17,6 @@ from ha_report.cluster.nodes.unnoticed_failed_starts import UnnoticedFailedStart
 from ha_report.cluster.operations.failure_wording import failure_title, reported_reason
 from ha_report.cluster.operations.folded_failures import failures, result_lines
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.operations.repeats import are_apart
 from ha_report.cluster.time_tolerances import START_SETTLED
 from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.advice.fixed_commands import system
@@ -33,6 +32,7 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incidents.all_incidents import are_of_one_incident
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.times import SECOND, microseconds, utc
@@ -88,8 +88,7 @@ def _has_symptom(data: ClusterData, failure: Failure) -> bool:
 
 
 def _is_in_same_incident(data: ClusterData, runs: list[ShortRun], run: ShortRun) -> bool:
-    before = runs[-1].failure
-    return before is run.failure or not are_apart(data, before.operations[-1], run.failure.first)
+    return are_of_one_incident(data, runs[-1].failure, run.failure)
 
 
 def _has_service_exited(data: ClusterData, failure: Failure) -> bool:

@@ -1,0 +1,22 @@
+"""Repeats the user's arguments in the command that an output suggests next."""
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import click
+
+from ha_report.commands import options
+from ha_report.open_sources import STDIN
+
+
+def source_arguments(sources: Sequence[str], cluster: str | None) -> list[str]:
+    """Return the arguments with which another command reads the same files; none if they came through a pipe."""
+    paths = [Path(source) for source in sources]
+    if not sources or STDIN in sources or not all(path.is_file() or path.is_dir() for path in paths):
+        return []
+    arguments = [f"./{source}" if source.startswith("-") else source for source in sources]
+    if zone_name := click.get_current_context().meta.get(options.ZONE_NAME):
+        arguments.append(f"--timezone={zone_name}")
+    if cluster:
+        arguments.append(f"--cluster={cluster}")
+    return arguments

@@ -1,0 +1,57 @@
+"""Finds what proves that a resource was running when the logs begin, which is often months after its start.
+
+The cluster stops and monitors only what it has started, and the scheduler's plan names the node that a resource leaves.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.nodes.departures import Departure
+from ha_report.cluster.operations.folded_failures import failures_at
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_TOKEN
+from ha_report.history.model import Observation, PeriodCause, ResourcePeriod, State, has_exact_begin
+from ha_report.history.transitions import origin_of
+
+
+class LostResource(NamedTuple):
+    """The scheduler's word that a resource was on a lost node.  It counts where nothing else shows its state there."""
+
+    observation: Observation
+
+
+def lost_resources(data: ClusterData, departure: Departure, silent_us: int) -> Iterator[LostResource]:
+    """Yield the resources that the scheduler planned to take off a node that was lost or fenced."""
+    decided_us = min(event.time_us for event in (*departure.reports, *departure.proof))
+    until_us = min(departure.time_us + LONGEST_TOKEN, departure.back_us or END_OF_TIME)
+    state = State.STOPPED if departure.kind == "fenced" else State.POSSIBLY_RUNNING
+    for plan in between(events_of(data, "action-planned"), decided_us - CLOCK_SKEW, until_us):
+        if origin_of(plan) == departure.node:
+            source = Source(plan.file, plan.line)
+            yield LostResource(
+                Observation(silent_us, plan.base_resource, departure.node, state, source, cause=PeriodCause.LOST_NODE)
+            )
+
+
+def is_failed_monitor(data: ClusterData, result: Observation) -> bool:
+    """Say whether a result is that of a recurring monitor that failed: a probe finds a resource stopped, too."""
+    failures = failures_at(data, result.resource, result.node)
+    return any(not failure.is_probe and result.source in failure.first.sources for failure in failures)
+
+
+def ends_earlier_run(data: ClusterData, periods: Sequence[ResourcePeriod]) -> bool:
+    """Say whether the periods of a resource on a node begin with a log line about the end of a run."""
+    first = periods[0]
+    if not (has_exact_begin(first) and first.source and first.source.file in _log_files(data)):
+        return False
+    if first.operation in ("monitor", "asyncmon"):
+        failures = failures_at(data, first.resource, first.node)
+        return first.cause == PeriodCause.FAILURE and not any(failure.is_probe for failure in failures[:1])
+    return first.cause == PeriodCause.LOST_NODE or first.operation in ("stop", "demote")
+
+
+@per_cluster
+def _log_files(data: ClusterData) -> set[str]:
+    return {file.path for file in data.inputs if file.is_log}

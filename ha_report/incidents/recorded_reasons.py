@@ -1,0 +1,31 @@
+"""Finds the facts that Pacemaker's own record names as the reason for a stop."""
+
+from ha_report.cluster.changes.model import CONFIGURATION_KINDS
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import CLOCK_SKEW
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.transitions import decision_to_stop
+
+
+def aborting_failure(data: ClusterData, stop: Fact) -> Fact | None:
+    """Return the failure that made the scheduler plan a stop, unless the configuration changed at the same time."""
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    if decision is None or decision.change_times:
+        return None
+    for resource, time_us in decision.results:
+        for failure in facts_during(data, (time_us - CLOCK_SKEW, time_us + CLOCK_SKEW), FactKind.FAILED):
+            if failure.resource == resource and failure.time_us:
+                return failure
+    return None
+
+
+def aborting_change(data: ClusterData, stop: Fact) -> Fact | None:
+    """Return the change that made the scheduler plan a stop.  The cluster's own updates are not among the facts."""
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    if decision is None or not decision.change_times:
+        return None
+    time_us = decision.change_times[-1]
+    near = facts_during(data, (time_us - CLOCK_SKEW, time_us + CLOCK_SKEW), FactKind.CHANGED)
+    changes = (fact for fact in near if fact.how in CONFIGURATION_KINDS)
+    return min(changes, key=lambda fact: abs(order_of(fact) - time_us), default=None)

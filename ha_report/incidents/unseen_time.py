@@ -1,0 +1,49 @@
+"""Finds the time for which the files cannot tell whether a service ran."""
+
+from collections.abc import Iterable, Iterator
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.model import Fact, FactKind
+from ha_report.history.log_times import merge_spans
+from ha_report.history.unobserved_runs import SpanUs, unlogged_spans
+from ha_report.incidents.client_services import ClientService
+
+
+def unseen_us(data: ClusterData, service: ClientService, period: SpanUs, counted: Iterable[SpanUs]) -> int:
+    """Return for how long in a period, apart from the outages `counted`, a part of a service may have been down unseen."""
+    unlogged = unlogged_spans(data, *period)
+    unseen: list[SpanUs] = []
+    for name in service.resources:
+        gaps = [*unlogged, *(fact.span for fact in facts_of_resource(data, name, FactKind.UNSEEN))]
+        if gaps:
+            unseen += _without(gaps, _known_spans(data, name))
+    outside = [(0, period[0]), (period[1], END_OF_TIME)]
+    return sum(end_us - begin_us for begin_us, end_us in _without(unseen, [*outside, *counted]))
+
+
+def _known_spans(data: ClusterData, name: str) -> Iterator[SpanUs]:
+    """Yield when a resource certainly served its clients, or was certainly stopped."""
+    serving = facts_of_resource(data, name, FactKind.PROMOTED) or facts_of_resource(data, name, FactKind.RAN)
+    facts: list[Fact] = [*serving, *facts_of_resource(data, name, FactKind.DOWN, FactKind.NOT_PROMOTED)]
+    for fact in facts:
+        begin_us, end_us = fact.begin.latest_us, fact.end.earliest_us if fact.end else END_OF_TIME
+        if begin_us and end_us and begin_us < end_us:
+            yield begin_us, end_us
+
+
+def _without(spans: Iterable[SpanUs], removed: Iterable[SpanUs]) -> Iterator[SpanUs]:
+    """Yield the parts of `spans` that none of `removed` covers."""
+    holes = merge_spans(removed)[::-1]
+    for first_us, end_us in merge_spans(spans):
+        begin_us = first_us
+        while holes and holes[-1][0] < end_us:
+            if holes[-1][0] > begin_us:
+                yield begin_us, holes[-1][0]
+            begin_us = max(begin_us, holes[-1][1])
+            if begin_us >= end_us:
+                break
+            holes.pop()
+        if begin_us < end_us:
+            yield begin_us, end_us
