@@ -6,14 +6,15 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, QUICK_RECOVERY, SETTLED
-from ha_report.facts.all_facts import facts_following
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROMPT_START, QUICK_RECOVERY, SETTLED
+from ha_report.facts.all_facts import fact_with_id, facts_following
 from ha_report.facts.effects import FENCING_RESULTS, INTENDED_DOWNTIME, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.time_bounds import Bounds, first_of, within
+from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.linked_sets import representatives
-from ha_report.incidents.model import Incident, likely_length_us
+from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.outage_phases import PhaseKind, phases_of
 from ha_report.incidents.planned_work import (
     first_shutdowns,
@@ -22,7 +23,7 @@ from ha_report.incidents.planned_work import (
     request_before,
     return_before,
 )
-from ha_report.incidents.recorded_reasons import aborting_failure
+from ha_report.incidents.recorded_reasons import aborting_failure, decision_to_strand
 from ha_report.incidents.service_downtime import service_outages
 from ha_report.incidents.trouble_pieces import TroublePiece, outage_piece, trouble_pieces
 
@@ -138,8 +139,8 @@ def _links_by_fact(pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
 
 
 def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
-    """Link each outage to the failure that aborted the transition, and to the others of the same loss of quorum."""
-    holders = {piece.trouble.id: position for position, piece in enumerate(pieces) if piece.trouble}
+    """Link each outage to the failure that aborted the transition, and to those that lost their last node with it."""
+    holders: dict[object, int] = {piece.trouble.id: position for position, piece in enumerate(pieces) if piece.trouble}
     for position, piece in enumerate(pieces):
         if piece.outage is None or _is_intended(piece):
             continue
@@ -149,6 +150,8 @@ def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
         for fact in piece.outage.facts:
             if fact.how == "no quorum" and fact.follows:
                 yield holders.setdefault(fact.follows, position), position
+            elif fact.follows is None and (decision := decision_to_strand(data, fact)) and decision.aborts:
+                yield holders.setdefault(decision.aborts[0], position), position
 
 
 def _links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
@@ -196,9 +199,10 @@ def _request(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
 def _first_stop(group: Sequence[TroublePiece]) -> Fact | None:
     """Return the stop of a healthy resource with which a group began: its outage, or else its failure."""
     outage = group[0].outage.facts[0] if group[0].outage else None
-    if outage and (outage.follows is None or outage.how == "request"):
-        return outage
     first = min((piece.trouble for piece in group if piece.trouble), key=_cause_first, default=None)
+    was_healthy = outage is not None and (outage.follows is None or outage.how == "request")
+    if outage and was_healthy and (first is None or order_of(outage) <= order_of(first)):
+        return outage
     if first is None or first.kind is not FactKind.FAILED or first.detail not in ("stop", "demote", "migrate_to"):
         return None
     return first._replace(begin=within(group[0].begin_us, first.time_us)) if first.time_us else None
@@ -218,21 +222,36 @@ def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
 
 def _was_stranded(data: ClusterData, work: Incident) -> bool:
     """Say whether a request left a service with nowhere to run, although nobody had asked for it to stop."""
-    for outage in work.outages:
-        if likely_length_us(outage.length) < QUICK_RECOVERY:
-            continue
-        for phase in phases_of(data, work, outage):
-            wait = phase.longest
-            is_long_wait = phase.kind is PhaseKind.NOWHERE_TO_RUN and wait.length_us >= QUICK_RECOVERY
-            if is_long_wait and not is_meant_to_stop(data, outage, work.request, (wait.begin_us + wait.end_us) // 2):
-                return True
-    return False
+    return any(
+        not is_meant_to_stop(data, outage, work.request, (begin_us + end_us) // 2)
+        for outage in work.outages
+        if likely_length_us(outage.length) >= QUICK_RECOVERY
+        for begin_us, end_us in _waits_for_node(data, work, outage)
+        if end_us - begin_us >= QUICK_RECOVERY
+    )
+
+
+def _waits_for_node(data: ClusterData, work: Incident, outage: ServiceOutage) -> Iterator[tuple[int, int]]:
+    """Yield when a service had nowhere to run.  Without the DC's log, a long pause after a change counts as such."""
+    for fact in outage.facts:
+        if fact.end and fact.end.earliest_us and work.request and decision_to_strand(data, fact):
+            yield order_of(fact), fact.end.earliest_us
+    first = outage.facts[0]
+    follows_change = work.request is not None and work.request.kind is FactKind.CHANGED
+    is_unrecorded = follows_change and decision_to_stop(data, first.resource, first.time_us) is None
+    for phase in phases_of(data, work, outage):
+        is_long_pause = phase.kind is PhaseKind.UNKNOWN and phase.longest.length_us >= PROMPT_START
+        if phase.kind is PhaseKind.NOWHERE_TO_RUN or (is_unrecorded and is_long_pause):
+            yield phase.longest.begin_us, phase.longest.end_us
 
 
 def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | None, request: Fact | None) -> Incident:
     troubles = sorted((piece.trouble for piece in group if piece.trouble), key=_cause_first)
     outages = tuple(piece.outage for piece in group if piece.outage)
     facts = {fact.id: fact for piece in group for fact in piece.shared}
+    if number and not troubles:  # orderly shutdowns may have cost the remaining nodes their quorum
+        losses = dict.fromkeys(fact.follows for fact in facts.values() if fact.how == "no quorum")
+        troubles = [fact_with_id(data, loss) for loss in losses if loss]
     for outage in outages:
         facts |= {move.id: move for fact in outage.facts for move in facts_following(data, fact, *TRANSFERS)}
     lasts = any(piece.lasts for piece in group)

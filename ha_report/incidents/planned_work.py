@@ -7,7 +7,7 @@ from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ORDERLY_STOP, ROUNDING, SETTLED
 from ha_report.facts.all_facts import facts_during, facts_of
-from ha_report.facts.effects import with_effects
+from ha_report.facts.effects import INTENDED_DOWNTIME, with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.client_services import family_of
@@ -79,7 +79,11 @@ def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | N
     if request and request.how == RULE:
         return True
     moment, family = (time_us, time_us), family_of(data, outage.service)
-    held = facts_during(data, moment, FactKind.HELD)
+    held = [fact for fact in facts_during(data, moment, FactKind.HELD) if fact.how != "no quorum"]
+    if request:  # the service had been running without what was disabled earlier
+        held = [
+            fact for fact in held if fact.how not in INTENDED_DOWNTIME or order_of(fact) >= request.span[0] - SETTLED
+        ]
     if any(fact.resource and family_of(data, fact.resource) == family for fact in held):
         return True
     if any(fact.node is None for fact in facts_during(data, moment, FactKind.MAINTENANCE)):

@@ -2,10 +2,11 @@
 
 from ha_report.cluster.changes.model import CONFIGURATION_KINDS
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.transitions import decision_to_stop
+from ha_report.history.transitions import StopDecision, decision_to_stop
 
 
 def aborting_failure(data: ClusterData, stop: Fact) -> Fact | None:
@@ -27,5 +28,13 @@ def aborting_change(data: ClusterData, stop: Fact) -> Fact | None:
         return None
     time_us = decision.change_times[-1]
     near = facts_during(data, (time_us - CLOCK_SKEW, time_us + CLOCK_SKEW), FactKind.CHANGED)
-    changes = (fact for fact in near if fact.how in CONFIGURATION_KINDS)
+    changes = (fact for fact in near if fact.how in CONFIGURATION_KINDS and order_of(fact) <= time_us + CLOCK_SKEW)
     return min(changes, key=lambda fact: abs(order_of(fact) - time_us), default=None)
+
+
+def decision_to_strand(data: ClusterData, stop: Fact) -> StopDecision | None:
+    """Return the decision to stop a resource because no node could take it.  Instances of clones stop so routinely."""
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    if decision is None or decision.plan.operation != "Stop" or stop.resource in multi_node_resources(data):
+        return None
+    return decision if decision.plan.reason_text.startswith(("node availability", "no quorum")) else None

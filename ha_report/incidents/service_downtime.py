@@ -2,15 +2,14 @@
 
 from collections.abc import Sequence
 
-from ha_report.cluster.changes.model import ADDED, RESOURCE
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.config.lookups import multi_node_resources, resource_of
+from ha_report.cluster.event_lookups import between, events_about
 from ha_report.facts.all_facts import fact_with_id, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
 from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.planned_stops import planned_stop_before
-from ha_report.history.mode_switches import configuration_changes
 from ha_report.history.model import PeriodCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, first_of, within
@@ -71,20 +70,26 @@ def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
     if outage.kind is FactKind.UNSEEN:
         return outage.follows is not None
     if outage.lasts and outage.how not in INTENDED_DOWNTIME:
-        return outage.resource not in stopped_as_configured(data) and not _rests_with_disabled_part(data, outage)
+        return outage.resource not in stopped_as_configured(data) and not _may_be_meant_to_rest(data, outage)
     return outage.node is not None or outage.follows is not None or outage.how == PeriodCause.DEPENDENCY.value
 
 
-def _rests_with_disabled_part(data: ClusterData, outage: Fact) -> bool:
-    """Say whether a resource was never seen to run or to fail, and another part of its service is disabled."""
-    service = service_of(data, str(outage.resource))
+def _may_be_meant_to_rest(data: ClusterData, outage: Fact) -> bool:
+    """Say whether a resource was never seen to run or to fail, and nothing shows that it should run.
+
+    Either another part of its service is disabled, or it is new and its configuration is missing.
+    """
+    name = str(outage.resource)
+    service = service_of(data, name)
     if service is None or outage.node or outage.follows:
         return False
-    return any(history_of(data).disabled_or_removed(name) == "disabled" for name in service.resources)
+    if outage.begin.earliest_us is None and resource_of(data, name) is None and _created_us(data, outage):
+        return True
+    return any(history_of(data).disabled_or_removed(part) == "disabled" for part in service.resources)
 
 
 def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whole: Fact) -> ServiceOutage:
-    if whole.begin.earliest_us is None and whole.node is None:
+    if whole.begin.earliest_us is None and whole.node is None and whole.follows:
         whole = whole._replace(begin=Bounds(_created_us(data, whole), whole.begin.latest_us))
     counted = [_since_failed_check(data, fact) for fact in facts]
     begin = within(
@@ -101,16 +106,8 @@ def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whol
 
 def _created_us(data: ClusterData, outage: Fact) -> int | None:
     """Return when the resource of an outage had been added, if the logs show it: it was not down before."""
-    time_us = _creation_times(data).get(str(outage.resource))
-    return time_us if time_us and time_us <= order_of(outage) else None
-
-
-@per_cluster
-def _creation_times(data: ClusterData) -> dict[str, int]:
-    changes, first_resources_us = configuration_changes(data)
-    added = (change for change in reversed(changes) if (change.kind, change.effect) == (RESOURCE, ADDED))
-    times = dict.fromkeys(history_of(data).periods, first_resources_us) if first_resources_us else {}
-    return times | {change.subject: change.since_us or change.time_us for change in added}
+    added = between(events_about(data, [str(outage.resource)], "resource-added"), 0, order_of(outage))
+    return added[0].time_us if added else None
 
 
 def _since_failed_check(data: ClusterData, outage: Fact) -> Fact:

@@ -56,7 +56,7 @@ def test_a_morning_after_has_its_incidents_planned_work_and_totals():
     assert [work["title"].split()[0] for work in listing["planned"]] == ["oncall", "mweber"]
     [total] = listing["services"]
     assert total["seconds"]["most"] == pytest.approx(sum(it["services"][0]["seconds"]["most"] for it in (lost, crash)))
-    assert run("list", MORNING).stdout.splitlines()[-1].split()[:2] == ["g_shop", "2"]
+    assert run("list", MORNING).stdout.splitlines()[-4].split()[:2] == ["g_shop", "2"]
     assert ha_report.load(MORNING).incidents["service"].tolist() == ["g_shop", "g_shop"]
 
 

@@ -96,10 +96,21 @@ def _is_real_loss(data: ClusterData, report: TimedEvent, reports: list[TimedEven
     time_us = report.time_us
     recent = timed_between(reports, time_us - LOSS_REPORTED, time_us)
     joins = [other.time_us for other in recent if other.writer == report.writer and other.value not in LOST_STATES]
-    if joins and time_us - joins[-1] <= ONE_MOMENT:
+    if (joins and time_us - joins[-1] <= ONE_MOMENT) or _is_from_connected_new_dc(data, report):
         return False
     starts = timed_between(written_by(data, report.writer, ("stack-started",)), time_us - LOSS_REPORTED, time_us)
     return not starts or any(join_us >= starts[-1].time_us for join_us in joins)
+
+
+def _is_from_connected_new_dc(data: ClusterData, report: TimedEvent) -> bool:
+    """Say whether a node that has just won an election reports a remote node, although its own connection to it works."""
+    time_us = report.time_us
+    states = timed_between(written_by(data, report.writer, ("controller-state",)), time_us - ONE_MOMENT, time_us)
+    if not any("-> S_INTEGRATION" in state.text for state in states):
+        return False
+    results = reversed(timed_between(results_of(data, str(report.node)), 0, time_us + ONE_MOMENT))
+    last = next((result for result in results if result.node == report.writer), None)
+    return last is not None and last.rc == OcfRc.OK and last.operation in ("start", "migrate_from", "monitor")
 
 
 def _states_from_connection(data: ClusterData, node: str) -> Iterator[TimedEvent]:

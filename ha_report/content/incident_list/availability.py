@@ -41,7 +41,7 @@ def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceA
             downtime, least_percent = Bounds(least_us, None), None
         else:
             downtime, least_percent = Bounds(least_us, most_us), 100 * (1 - most_us / length_us)
-        most_planned_us = None if name in unmonitored else planned[name][2]
+        most_planned_us = None if name in unmonitored else min(planned[name][2] + unseen[name], length_us)
         rows.append(
             ServiceAvailability(
                 service=name,

@@ -1,0 +1,35 @@
+"""Fewer or coarser files make the list of incidents less sure, but never make it say something else."""
+
+from datetime import timezone
+
+import pytest
+
+from tests.incidents.agreement import disagreement, is_vague, listing_of, rotation_s
+from tests.incidents.bundle_forms import COMPLETE_FORMS, SKEW_S, forms_of
+from tests.support.all_cases import FIELD, sampled_cases
+from tests.support.cluster_data import data_of, unpack_archives
+from tests.support.known_failures import listed_in
+
+BUNDLES = [name for name, folder in FIELD.items() if (folder / "bundle.tar.xz").exists()]
+KNOWN = [line.split() for line in listed_in("known_disagreements.txt")]
+
+
+def faults_of_forms(whole, bundle, scratch):
+    """Yield each form that disagrees or is vague, with the reason."""
+    for name, folder in forms_of(bundle, rotation_s(whole), scratch):
+        with data_of(folder, timezone.utc) as data:
+            form = listing_of(data)
+        if reason := disagreement(whole, form, SKEW_S if name == "skewed" else 0):
+            yield (name, "disagrees"), reason
+        elif name in COMPLETE_FORMS and is_vague(whole, form):
+            yield (name, "vague"), "it loses the incidents, or their upper bound"
+
+
+@pytest.mark.long
+@sampled_cases(BUNDLES)
+def test_no_form_of_a_bundle_contradicts_the_whole(case, tmp_path):
+    with case.copy() as folder:
+        unpack_archives(folder)
+        [bundle] = (folder / "bundle").iterdir()
+        faults = dict(faults_of_forms(listing_of(case.data), bundle, tmp_path))
+    assert faults.keys() == {(form, fault) for name, form, fault in KNOWN if name == case.name}, faults
