@@ -17,7 +17,7 @@ from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.results.finding import Aspect, Finding
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
-from ha_report.wording.statements import describe_end, describe_start, group_similar
+from ha_report.wording.statements import describe_end, describe_start, group_similar, statement_of
 
 _MAX_TRIGGERS, _MAX_CHANGES, _MAX_CLEAN_UPS = 2, 3, 2  # the latest of each
 _CLUSTER_TOOL = lazy_compile(r" sudo (?:crm|pcs|cibadmin|stonith_admin)")  # these show in their effects
@@ -69,6 +69,10 @@ def _changes_by_source(data: ClusterData) -> dict[Source, Fact]:
 
 def _request_link(data: ClusterData, incident: Incident, request: Fact) -> AccountLink:
     """Tell a request.  The end of a standby, ban or absence is one, too: it lets a service move back."""
+    shutdowns = [fact for fact in incident.facts if fact.kind is FactKind.ABSENT] if incident.is_planned else []
+    if len(nodes := sorted({str(fact.node) for fact in shutdowns})) > 1:
+        text = Phrase("The cluster was stopped on {nodes}", nodes=listed(nodes))
+        return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
     has_ended = request.end != request.begin and request not in incident.facts
     is_return = has_ended and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
     if is_return and (link := _end_link(LinkRole.TRIGGER, request)):

@@ -23,7 +23,8 @@ def sentences(data):
 
 
 def test_a_stop_where_a_resource_never_ran_is_no_step(read):
-    assert sentences(read(stop(0, node="blue"), start(100))) == ["web started on red"]
+    probe = controller(0, "blue", "Result of probe operation for web on blue: not running")
+    assert sentences(read(probe, stop(1, node="blue"), start(100))) == ["web started on red"]
 
 
 def test_a_step_is_of_the_node_that_it_is_about_and_not_of_the_one_that_logged_it(read):
