@@ -4,30 +4,24 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import groupby
 
-from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.configuration import OpenFile
 from ha_report.cluster.model.core import Evidence, has_name
 from ha_report.cluster.nodes.boots import boots_by_node
-from ha_report.cluster.nodes.path_users import describe_processes, path_users
 from ha_report.cluster.operations.failure_wording import exit_status_clause
 from ha_report.cluster.operations.folded_failures import agent_message
-from ha_report.diagnosis.advice.command_type import concrete_values, fill_template
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
-from ha_report.diagnosis.advice.real_paths import real_paths
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.diagnosis.causes.quotations import locate_message
+from ha_report.diagnosis.causes.row_values import placeholder_values, processes_using_path
 from ha_report.diagnosis.causes.service_endings import EndedBy, ended_on_full_file_system, service_end
 from ha_report.diagnosis.causes.symptom_match import (
     MAX_SEARCHED_LENGTH,
     FoundSymptom,
     fill_sentence,
     is_generic_match,
-    placeholder_values_in,
     values_in,
 )
 from ha_report.diagnosis.probes.inquiry import Inquiry, TestResult
@@ -37,18 +31,16 @@ from ha_report.knowledge.base import needs_service
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, RULED_OUT
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS, Advice, CandidateCause, CommandStep, Step, Symptom
 from ha_report.logs.lines.message_clarity import Clarity, clarity
-from ha_report.logs.lines.message_form import clause_of, without_header
+from ha_report.logs.lines.message_form import without_header
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import UNKNOWN_FENCE_AGENT
 from ha_report.troubles.model import Trouble, TroubleKind
 from ha_report.wording.phrases import join_escaped_lines
 
 _MAX_LINES = 30  # only an agent's last lines: a waiting agent repeats itself
 _MAX_PROOF = 3  # lines of the system log, and of lsof or fuser
-_DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if the parameters are known
 _CLAUSE_GROUPS = ("reason", "why", "error", "words")  # regex groups that hold a clause rather than a name
 _READ_LOG = (Phrase("Read what its agent logged:"), Advice("agent_log", ("{resource}",)))
 _LONGEST_CLAUSE = 95  # characters; beyond that, "A, because B" is reduced to "B"
@@ -70,7 +62,7 @@ def row_cause(
         trouble.node or "",
         messages=(Message(match.message),),
         context=tuple(Message(without_header(line)) for line in proof),
-        named=_placeholder_values(data, trouble, match, nodes),
+        named=placeholder_values(data, trouble, match, nodes),
     )
     texts = [
         match.message,
@@ -103,7 +95,7 @@ def _plain_row(
 ) -> Cause:
     """Return what a row says by itself, with the checks of the candidates that the files leave open."""
     data, trouble, symptom = inquiry.data, inquiry.trouble, match.symptom
-    users = _processes_using_path(data, trouble, symptom, inquiry.named)[:_MAX_PROOF]
+    users = processes_using_path(data, trouble, symptom, inquiry.named)[:_MAX_PROOF]
     logged = (Phrase("At that time the log says: {line}.", line=without_header(line)) for line in proof[:1])
     affects_all_nodes = symptom.is_configuration_error and symptom.confidence == CERTAIN
     steps = (*_distinct_check_steps(open_causes), *symptom.remedy)
@@ -271,58 +263,6 @@ def _candidate_cause(
         also_on=tuple(affected_nodes),
         longer_timeout_may_help=row.longer_timeout_may_help and candidate.longer_timeout_may_help,
     )
-
-
-def _placeholder_values(
-    data: ClusterData, trouble: Trouble, symptom_match: FoundSymptom, nodes: str | None
-) -> dict[str, str]:
-    """Return the values for the placeholders in a symptom's texts."""
-    symptom = symptom_match.symptom
-    names = _resource_values(data, trouble, nodes) if symptom.agents else {}
-    if symptom.error_class:  # a parameter with such a name can be about something else
-        names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
-        names |= placeholder_values_in(clause_of(symptom_match.message))
-    names |= {**symptom_match.groups, **trouble.named}
-    names = real_paths(data, trouble.node, symptom) | names
-    if "InstanceName" in names:
-        from ha_report.vendors.instances import sap_names  # noqa: PLC0415 - only for SAP
-
-        names = sap_names(names) | names
-    if sap_sid := names.get("sap_sid") or names.get("SID"):
-        names["sid"] = sap_sid.lower()  # as in the name of SAP's account
-    if users := _processes_using_path(data, trouble, symptom, names):
-        names["users"] = Phrase(" by {processes}", processes=describe_processes(users))
-    subject = fill_template(symptom.subject, concrete_values(names))
-    return {**names, "subject": subject} if subject else names
-
-
-def _resource_values(data: ClusterData, trouble: Trouble, nodes: str | None) -> dict[str, str]:
-    """Return placeholder values for a resource: its parameters, what failed, and a fence device's agent and plug."""
-    configured = parameters_at(data, trouble.resource, trouble.time_us) if trouble.resource else None
-    parameters = {} if configured is None else {**_DEFAULTS, **configured}
-    names = {name: value for name, value in parameters.items() if value and not re.search(r"[{}\0]", value)}
-    if trouble.has_agent_of("stonith") and trouble.agent != UNKNOWN_FENCE_AGENT:
-        plug = names.get("plug") or names.get("port") or names.get("pcmk_host_list", "").split(" ")[0]
-        names |= {"agent": trouble.agent_type, "plug": plug}
-    node = trouble.node or Phrase("the node")
-    agent = agent_of(data, trouble.resource) if trouble.resource else None
-    return names | {
-        "resource": trouble.resource or Phrase("the resource"),
-        "node": node,
-        "nodes": nodes or node,
-        "operation": trouble.operation or "operation",
-        "agent_type": agent_type(agent) or "",
-        "time_us": str(trouble.time_us or ""),
-    }
-
-
-def _processes_using_path(
-    data: ClusterData, trouble: Trouble, symptom: Symptom, names: Mapping[str, str]
-) -> list[OpenFile]:
-    """Return the processes that use the path which a symptom reports as busy."""
-    if not symptom.in_use:
-        return []
-    return path_users(data, trouble.resource, trouble.node, str(fill_sentence(symptom.in_use, names)))
 
 
 def _fill_text(symptom: Symptom, template: str, names: Mapping[str, str]) -> str:

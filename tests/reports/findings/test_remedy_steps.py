@@ -90,7 +90,7 @@ def test_the_verification_expects_no_failed_action_only_after_a_clean_up(step, e
     _, verification = remedy_and_verification_steps(
         NO_ROUTE._replace(remedy=("Do:", Command(step, "changes")), verify=verify), NODES
     )
-    assert [step.sentence for step in verification] == [f"{expected} It must be free:"]
+    assert [step.sentence for step in verification] == [expected, "It must be free:"]
 
 
 @pytest.mark.parametrize(("command", "word"), [("corosync-quorumtool -s", "quorate"), ("readlink -f /srv", "fault")])

@@ -41,11 +41,11 @@ def test_a_long_remedy_loses_its_last_steps_and_says_so():
     assert text.endswith(f"Add --all for {20 - kept} more steps, the proof and the timeline.")
 
 
-def test_to_verify_is_one_step():
+def test_each_check_follows_its_own_sentence():
     verify = ("The directory must exist:", Command("ls /srv"), Command("crm_mon -1rf"))
     step = shown(FINDING._replace(remedy=(), verify=verify)).partition("Verify\n")[2].partition("\n\n")[0]
-    assert step.startswith("  1. Check that r_ip is running. The directory must exist:")
-    assert (step.count("$ "), "  2. " in step) == (2, False)
+    lines = [line.strip() for line in step.splitlines() if "reads only" not in line]
+    assert lines == ["1. Check that r_ip is running.", "$ crm_mon -1rf", "2. The directory must exist:", "$ ls /srv"]
 
 
 @pytest.mark.parametrize(("over_us", "is_named"), [(None, True), (1, False)])

@@ -1,0 +1,76 @@
+"""Finds the values for the placeholders in the texts of a symptom."""
+
+import re
+from collections.abc import Mapping
+
+from ha_report.cluster.changes.earlier_settings import parameters_at
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import agent_of, agent_type
+from ha_report.cluster.model.configuration import OpenFile
+from ha_report.cluster.nodes.path_users import describe_processes, path_users
+from ha_report.diagnosis.advice.command_type import concrete_values, fill_template
+from ha_report.diagnosis.advice.real_paths import real_paths
+from ha_report.diagnosis.causes.symptom_match import (
+    FoundSymptom,
+    fill_sentence,
+    placeholder_values_in,
+)
+from ha_report.knowledge.model import Symptom
+from ha_report.logs.lines.message_form import clause_of
+from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import UNKNOWN_FENCE_AGENT
+from ha_report.troubles.model import Trouble
+
+_DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if the parameters are known
+
+
+def placeholder_values(
+    data: ClusterData, trouble: Trouble, symptom_match: FoundSymptom, nodes: str | None
+) -> dict[str, str]:
+    """Return the values for the placeholders in a symptom's texts."""
+    symptom = symptom_match.symptom
+    names = _resource_values(data, trouble, nodes) if symptom.agents else {}
+    if symptom.error_class:  # a parameter with such a name can be about something else
+        names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
+        names |= placeholder_values_in(clause_of(symptom_match.message))
+    names |= {**symptom_match.groups, **trouble.named}
+    names = real_paths(data, trouble.node, symptom) | names
+    if "InstanceName" in names:
+        from ha_report.vendors.instances import sap_names  # noqa: PLC0415 - only for SAP
+
+        names = sap_names(names) | names
+    if sap_sid := names.get("sap_sid") or names.get("SID"):
+        names["sid"] = sap_sid.lower()  # as in the name of SAP's account
+    if users := processes_using_path(data, trouble, symptom, names):
+        names["users"] = Phrase(" by {processes}", processes=describe_processes(users))
+    subject = fill_template(symptom.subject, concrete_values(names))
+    return {**names, "subject": subject} if subject else names
+
+
+def _resource_values(data: ClusterData, trouble: Trouble, nodes: str | None) -> dict[str, str]:
+    """Return placeholder values for a resource: its parameters, what failed, and a fence device's agent and plug."""
+    configured = parameters_at(data, trouble.resource, trouble.time_us) if trouble.resource else None
+    parameters = {} if configured is None else {**_DEFAULTS, **configured}
+    names = {name: value for name, value in parameters.items() if value and not re.search(r"[{}\0]", value)}
+    if trouble.has_agent_of("stonith") and trouble.agent != UNKNOWN_FENCE_AGENT:
+        plug = names.get("plug") or names.get("port") or names.get("pcmk_host_list", "").split(" ")[0]
+        names |= {"agent": trouble.agent_type, "plug": plug}
+    node = trouble.node or Phrase("the node")
+    agent = agent_of(data, trouble.resource) if trouble.resource else None
+    return names | {
+        "resource": trouble.resource or Phrase("the resource"),
+        "node": node,
+        "nodes": nodes or node,
+        "operation": trouble.operation or "operation",
+        "agent_type": agent_type(agent) or "",
+        "time_us": str(trouble.time_us or ""),
+    }
+
+
+def processes_using_path(
+    data: ClusterData, trouble: Trouble, symptom: Symptom, names: Mapping[str, str]
+) -> list[OpenFile]:
+    """Return the processes that use the path which a symptom reports as busy."""
+    if not symptom.in_use:
+        return []
+    return path_users(data, trouble.resource, trouble.node, str(fill_sentence(symptom.in_use, names)))
