@@ -11,14 +11,16 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.show import Answer, View, answer_on, print_and_exit
-from ha_report.commands.status_scope import Scope, has_absent_node, scope_of, shows_nothing_wrong
+from ha_report.commands.status_scope import Scope, has_absent_node, scope_of
 from ha_report.content.summary.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead, UserError
 from ha_report.files.destination import temporary_folder
+from ha_report.incidents.choice import chosen_incident
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_cluster_data
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 from reports.terminal.brief_view import state_and_headline
 
 
@@ -50,6 +52,7 @@ class _Login(NamedTuple):
 @click.option("-f", "--from", "--since", "begin", metavar="TIME", callback=options.note_months,
               help="Read the logs of all nodes since TIME, even if nothing is wrong now: 2pm, 30min, 2d.")  # fmt: skip
 @options.length
+@options.incident
 @options.report_form
 @options.check
 @click.option("--from-node", metavar="NODE", help="Ask NODE over ssh instead of this machine.")
@@ -63,6 +66,7 @@ def status(
     begin: str | None,
     brief: bool,
     everything: bool,
+    choice: str | None,
     form: str,
     check: bool,
     from_node: str | None,
@@ -83,37 +87,44 @@ def status(
     ha-report status --from-node node01 -u root
     """  # noqa: D301 - click needs a literal backspace
     view = View(form, language, brief=brief, everything=everything, check=check, pager=pager)
-    view.validate()
+    view.validate(has_choice=choice is not None)
     options.window_of(begin, None, None)
     with temporary_folder() as folder:
-        answer, problems = _examine(folder, _Login(from_node, user, ssh_config, sudo), begin, view)
+        answer, problems = _examine(folder, _Login(from_node, user, ssh_config, sudo), begin, view, choice)
     print_and_exit(answer, view, problems)
 
 
-def _examine(folder: Path, login: _Login, begin: str | None, view: View) -> tuple[Answer, list[str]]:
+def _examine(
+    folder: Path, login: _Login, begin: str | None, view: View, choice: str | None
+) -> tuple[Answer, list[str]]:
     """Return the answer and what it lacks.  If no logs can be had, it rests on the CIB."""
     cib = login.output_of(live_status.CIB_QUERY)
     if not cib:
-        return _from_logs(folder, login, Scope(begin), None, view)
+        return _from_logs(folder, login, Scope(begin), None, view, choice)
     (folder / "cib.xml").write_bytes(cib)
     with read_cluster_data([str(folder / "cib.xml")], None, lambda _: None) as (data, problems):
         data.sources = ["cibadmin --query"]
-        if begin is None and shows_nothing_wrong(data):
+        if begin is None and choice is None and (healthy := _healthy_answer(data, view)):
             note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
-            return _with_note(_healthy_answer(data, view), note, view), problems
+            return _with_note(healthy, note, view), problems
         scope = Scope(begin)
         if begin is None:
             scope = scope_of(data, _last_fencings(folder, login) if has_absent_node(data) else {})
         try:
-            return _from_logs(folder, login, scope, cib, view)
+            return _from_logs(folder, login, scope, cib, view, choice)
         except UserError as error:
+            if choice is not None:
+                raise
             return answer_on(data, view), [*problems, "only the CIB was read", *error.message.splitlines()]
 
 
-def _healthy_answer(data: ClusterData, view: View) -> Answer:
-    """Return only the state and the headline, unless more is asked for, or there is a finding to mention."""
-    findings = findings_of(data)
-    summary = build_summary(data, findings, version=__version__, quotes=False)
+def _healthy_answer(data: ClusterData, view: View) -> Answer | None:
+    """Return the answer if the CIB shows nothing wrong: by default, only the state and the headline."""
+    if data.failed_operations:
+        return None
+    summary = build_summary(data, findings_of(data), version=__version__, quotes=False)
+    if not summary.verdict.is_healthy:
+        return None
     if view.form != "text" or view.everything or summary.verdict.reminder or summary.pressing_findings:
         return answer_on(data, view)
     return Answer("\n".join(state_and_headline(Mask(data)(summary), options.terminal(view.language))), None)
@@ -131,7 +142,9 @@ def _last_fencings(folder: Path, login: _Login) -> dict[str, int]:
     return dict(sorted((event.node, event.time_us) for event in events if event.node and event.time_us))
 
 
-def _from_logs(folder: Path, login: _Login, scope: Scope, cib: bytes | None, view: View) -> tuple[Answer, list[str]]:
+def _from_logs(
+    folder: Path, login: _Login, scope: Scope, cib: bytes | None, view: View, choice: str | None
+) -> tuple[Answer, list[str]]:
     from ha_report.commands.status_gathering import gather  # noqa: PLC0415 - a healthy node needs none of the collector
 
     if screen.supports_escapes(errors=True):
@@ -142,11 +155,11 @@ def _from_logs(folder: Path, login: _Login, scope: Scope, cib: bytes | None, vie
         lacks.append("to read everything, run it as root or add --sudo")
     with read_cluster_data([str(folder / "cluster")], None, lambda _: None) as (data, problems):
         data.sources = [node.name for node in manifest.nodes]
-        answer = answer_on(data, view)
+        answer = answer_on(data, view, None if choice is None else chosen_incident(data, choice))
     if scope.end:
         answer = _with_note(answer, Phrase("Only the logs around the failure were read; --from reads up to now."), view)
     if stopped := manifest.stopped_nodes():
-        answer = _with_note(answer, Phrase("Pacemaker is not running on {nodes}.", nodes=", ".join(stopped)), view)
+        answer = _with_note(answer, Phrase("Pacemaker is not running on {nodes}.", nodes=listed(stopped)), view)
     return answer, [*lacks, *problems]
 
 

@@ -1,14 +1,11 @@
-"""Decides from a CIB whether `status` needs logs, of which time, and from which nodes."""
+"""Decides from a CIB which logs `status` needs: of which time, and from which nodes."""
 
 import time
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from ha_report import __version__
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
-from ha_report.content.summary.build_summary import base_summary
-from ha_report.diagnosis.engine import findings_of
 from ha_report.history.service_state import impaired_resources
 from ha_report.placement.intended_stops import present_state
 from ha_report.times import SECOND, microseconds
@@ -22,11 +19,6 @@ class Scope(NamedTuple):
     begin: str | None = None
     end: str | None = None
     nodes: frozenset[str] | None = None
-
-
-def shows_nothing_wrong(data: ClusterData) -> bool:
-    """Say whether the cluster is healthy, and has no failure on record."""
-    return not data.failed_operations and base_summary(data, findings_of(data), __version__, None).verdict.is_healthy
 
 
 def has_absent_node(data: ClusterData) -> bool:

@@ -95,6 +95,7 @@ def test_the_answer_says_where_pacemaker_is_stopped_and_that_later_logs_are_unre
     printed = status(rc=1).stdout
     assert "Pacemaker is not running on blue." in printed
     assert "Only the logs around the failure were read" in printed
+    assert "no incident" in status("--incident", "7", rc=1).stderr
 
 
 def test_a_path_named_status_is_still_shown(status):
