@@ -8,15 +8,12 @@ from pathlib import Path
 
 from ha_report.cluster.cluster_data import ALL_TIMES, MetricFile, Window
 from ha_report.cluster.model.metrics import Metric
-from ha_report.times import SECOND
+from ha_report.cluster.time_tolerances import RECORDER_REACH, SAR_REACH
 from parsers.documents import MAX_DOCUMENT_BYTES
 from parsers.file_kinds import BundleFile
 from parsers.readers_by_format import METRIC_READERS, SAR
 from parsers.system.sar import period_of_daily_file
 from parsers.text.file_head import read_beginning
-
-_SAR_REACH = 3 * 3600 * SECOND  # usually a sample every ten minutes
-_RECORDER_REACH = 20 * 60 * SECOND  # a sample every two seconds
 
 
 def metric_file(file: BundleFile, zone: tzinfo) -> MetricFile:
@@ -24,8 +21,8 @@ def metric_file(file: BundleFile, zone: tzinfo) -> MetricFile:
     name, text_format = file.input.path, file.input.format or ""
     text, parse = partial(_text_of, file.found.path), partial(_parse, text_format, name, zone)
     if text_format == SAR:
-        return MetricFile(text, parse, period_of_daily_file(file.head, name, zone), _SAR_REACH)
-    return MetricFile(text, parse, ALL_TIMES, _RECORDER_REACH)
+        return MetricFile(text, parse, period_of_daily_file(file.head, name, zone), SAR_REACH)
+    return MetricFile(text, parse, ALL_TIMES, RECORDER_REACH)
 
 
 def _text_of(path: Path) -> str:

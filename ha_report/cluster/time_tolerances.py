@@ -227,3 +227,9 @@ JOB_STALLS_INSTANCE = 600 * SECOND  # a job that has run for longer is not named
 APPROXIMATE_TIME = 10 * SECOND  # bounds this close are shown as one time, with "about"
 BRIEF_OUTAGE = 60 * SECOND  # the story mentions a shorter outage only with the start that ended it
 WIDEST_RANGE = 300 * SECOND  # if the bounds of a duration are further apart, only the minimum is shown
+
+# How far back the usual value of a measure is sought: sar samples every ten minutes, the recorder every two seconds.
+SAR_REACH = 3 * 3600 * SECOND
+RECORDER_REACH = 20 * 60 * SECOND
+SAR_DAY = 25 * 3600 * SECOND  # a daily report ends with the first sample of the next day
+COARSE_INTERVAL = 30 * SECOND  # an average over so long can hide a stall that costs a node its membership

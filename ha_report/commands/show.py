@@ -31,7 +31,7 @@ from reports.summary.summary_data import Summary
 from reports.text.control_characters import visible
 
 
-class View(NamedTuple):
+class ViewOptions(NamedTuple):
     """The options that say how a report is printed."""
 
     form: str
@@ -108,7 +108,7 @@ def show(
     cibadmin --query | ha-report show --format nagios
     ssh node01 journalctl -o short-iso -u pacemaker | ha-report show -
     """  # noqa: D301 - click needs a literal backspace
-    view = View(
+    view = ViewOptions(
         form, language, brief=brief, everything=everything, trace=trace, check=check, pager=pager, redact=redact
     )
     view.validate(has_choice=choice is not None)
@@ -126,7 +126,9 @@ def show(
     print_and_exit(answer, view, problems)
 
 
-def answer_on(data: ClusterData, view: View, chosen: Incident | None = None, arguments: Sequence[str] = ()) -> Answer:
+def answer_on(
+    data: ClusterData, view: ViewOptions, chosen: Incident | None = None, arguments: Sequence[str] = ()
+) -> Answer:
     """Diagnose a cluster whose files are open.  With `arguments`, another command reads the same files."""
     diagnosis, mask = diagnosis_of(data, chosen), Mask(data, secrets=view.redact)
     print_problems(mask.warnings)
@@ -149,7 +151,7 @@ def answer_on(data: ClusterData, view: View, chosen: Incident | None = None, arg
     return Answer(text, status)
 
 
-def print_and_exit(answer: Answer, view: View, problems: list[str]) -> None:
+def print_and_exit(answer: Answer, view: ViewOptions, problems: list[str]) -> None:
     """Print an answer and what could not be read; return only if the exit status is 0."""
     screen.print_paged(answer.text, pager=view.pager and not view.brief and view.form == "text")
     exit_with_problems(problems, answer.exit_status)

@@ -10,7 +10,7 @@ from ha_report import __version__
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.show import Answer, View, answer_on, print_and_exit
+from ha_report.commands.show import Answer, ViewOptions, answer_on, print_and_exit
 from ha_report.commands.status_scope import Scope, has_absent_node, scope_of
 from ha_report.content.summary.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of
@@ -86,7 +86,7 @@ def status(
     ha-report status --from 2pm
     ha-report status --from-node node01 -u root
     """  # noqa: D301 - click needs a literal backspace
-    view = View(form, language, brief=brief, everything=everything, check=check, pager=pager)
+    view = ViewOptions(form, language, brief=brief, everything=everything, check=check, pager=pager)
     view.validate(has_choice=choice is not None)
     options.window_of(begin, None, None)
     with temporary_folder() as folder:
@@ -95,7 +95,7 @@ def status(
 
 
 def _examine(
-    folder: Path, login: _Login, begin: str | None, view: View, choice: str | None
+    folder: Path, login: _Login, begin: str | None, view: ViewOptions, choice: str | None
 ) -> tuple[Answer, list[str]]:
     """Return the answer and what it lacks.  If no logs can be had, it rests on the CIB."""
     cib = login.output_of(live_status.CIB_QUERY)
@@ -118,7 +118,7 @@ def _examine(
             return answer_on(data, view), [*problems, "only the CIB was read", *error.message.splitlines()]
 
 
-def _healthy_answer(data: ClusterData, view: View) -> Answer | None:
+def _healthy_answer(data: ClusterData, view: ViewOptions) -> Answer | None:
     """Return the answer if the CIB shows nothing wrong: by default, only the state and the headline."""
     if data.failed_operations:
         return None
@@ -143,7 +143,7 @@ def _last_fencings(folder: Path, login: _Login) -> dict[str, int]:
 
 
 def _from_logs(
-    folder: Path, login: _Login, scope: Scope, cib: bytes | None, view: View, choice: str | None
+    folder: Path, login: _Login, scope: Scope, cib: bytes | None, view: ViewOptions, choice: str | None
 ) -> tuple[Answer, list[str]]:
     from ha_report.commands.status_gathering import gather  # noqa: PLC0415 - a healthy node needs none of the collector
 
@@ -163,7 +163,7 @@ def _from_logs(
     return answer, [*lacks, *problems]
 
 
-def _with_note(answer: Answer, note: str, view: View) -> Answer:
+def _with_note(answer: Answer, note: str, view: ViewOptions) -> Answer:
     """Add a line to the outputs that people read."""
     if view.form not in ("text", "markdown"):
         return answer

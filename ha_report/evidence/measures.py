@@ -7,17 +7,18 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.model.metrics import MEASURES, Metric
 from ha_report.cluster.nodes.metric_series import series_around
+from ha_report.cluster.time_tolerances import COARSE_INTERVAL
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.wording.measures import measure_name, value_text
-from ha_report.wording.times import duration_text, time_formatter
+from ha_report.wording.phrases import duration_text
+from ha_report.wording.times import time_formatter
 
 _MIN_USUAL_SAMPLES = 4
 _FAR_FACTOR = 3
 _FAR_PERCENTAGE_POINTS = 30  # a share that is usually a half cannot triple
-_COARSE_INTERVAL = 30 * SECOND  # can hide a stall that costs a node its membership
 _MAX_CLUES = 4
 
 
@@ -88,7 +89,7 @@ def measure_clues(data: ClusterData, trouble: Trouble, first_rank: int = 0) -> t
             Clue(_unusual_sentence(data, each.peak, each.usual or 0), _proof(data, each.peak), rank=rank)
             for rank, each in enumerate(unusual[:_MAX_CLUES], first_rank)
         )
-    if compared and all(_length_us(comparison.peak) >= _COARSE_INTERVAL for comparison in compared):
+    if compared and all(_length_us(comparison.peak) >= COARSE_INTERVAL for comparison in compared):
         during = compared[0].during
         return (Clue(_usual_sentence(data, during), _proof(data, during[0]), rank=first_rank, is_minor=True),)
     return ()

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.model.metrics import Metric
+from ha_report.cluster.time_tolerances import SAR_DAY
 from ha_report.times import MONTHS, SECOND, microseconds
 from parsers.logs.timestamps_and_year_rollover import DAY, CachedZone
 
@@ -23,7 +24,6 @@ _CLOCK_LENGTH = len("12:00:01 AM")
 _COLOUR = re.compile(r"\x1b\[[\d;]*m")
 _FACTORS = {"%": 1, "B": 1 / 1024, "k": 1, "M": 1 << 10, "G": 1 << 20, "T": 1 << 30}  # of --human; sizes are in kB
 _MAX_VALUE = 1e12  # more comes from a counter that wrapped around
-_LONGEST_REPORT = DAY + 3600 * SECOND  # a daily file ends with the first sample of the next day
 
 
 def _total(*values: float) -> float:
@@ -92,7 +92,7 @@ def period_of_daily_file(head: str, file: str, zone: tzinfo) -> Window:
     banner = _BANNER.search(head)
     if banner and _day_in_name(file) and (midnight_us := _midnight_us(banner, file)):
         to_utc = CachedZone(zone).to_utc
-        return Window(to_utc(midnight_us), to_utc(midnight_us + _LONGEST_REPORT))
+        return Window(to_utc(midnight_us), to_utc(midnight_us + SAR_DAY))
     return Window()
 
 

@@ -10,7 +10,7 @@ from ha_report.results.finding import Finding
 from ha_report.times import SECOND
 from ha_report.troubles.by_fact import trouble_with_id
 from ha_report.wording.measures import measure_name, value_text
-from ha_report.wording.times import duration_text
+from ha_report.wording.phrases import duration_text
 from reports.content.metric_charts import HEIGHT, WIDTH, MetricChart, NodeCharts
 
 _MAX_TROUBLES = 4
