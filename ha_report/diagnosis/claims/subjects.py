@@ -60,6 +60,8 @@ def _concurrent(data: ClusterData, finding: Finding) -> list[Incident]:
         candidates = _by_time(data).overlapping(time_us - SETTLED, time_us + SETTLED)
     else:
         candidates = [incident for incident in incidents_of(data) if incident.end_us is None]
+    if finding.severity == "notice" and finding.claim.facts:  # such as an orderly shutdown near another trouble
+        candidates = [each for each in candidates if not each.troubles]
     if finding.resource:
         family = family_of(data, finding.resource)
         candidates = [each for each in candidates if family in _families_by_number(data)[each.number]]
