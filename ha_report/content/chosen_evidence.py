@@ -8,6 +8,8 @@ from collections.abc import Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incidents.account.fault import fault_finding
+from ha_report.incidents.their_findings import findings_by_number, incidents_about
 from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.results.trouble_evidence import Clue, TroubleEvidence
 from ha_report.troubles.by_fact import trouble_with_id
@@ -22,13 +24,23 @@ _PREFIX_LENGTH = 24  # characters of a message, such as its level, that a quotat
 def with_evidence(data: ClusterData, findings: Sequence[Finding], most: int | None = None) -> list[Finding]:
     """Add the evidence on its trouble to each finding, or to the `most` that an output shows."""
     completed = list(findings)
-    for index, finding in enumerate(findings[:most]):
-        if finding.observed or finding.claim.trouble_id is None:
+    fault = _fault_behind_first(data, findings) if most else None
+    for index, finding in enumerate(findings):
+        is_shown = most is None or index < most or finding is fault
+        if not is_shown or finding.observed or finding.claim.trouble_id is None:
             continue
         trouble = trouble_with_id(data, finding.claim.trouble_id)
         if trouble and (evidence := evidence_on(data, trouble).clues):
             completed[index] = finding._replace(observed=_with_places(finding, evidence))
     return completed
+
+
+def _fault_behind_first(data: ClusterData, findings: Sequence[Finding]) -> Finding | None:
+    """Return the finding on the fault of the first finding's incident, which is the headline."""
+    incidents = incidents_about(data, findings[0]) if findings else []
+    if not incidents:
+        return None
+    return fault_finding(incidents[-1], findings_by_number(data, findings)[incidents[-1].number])
 
 
 def _with_places(finding: Finding, evidence: TroubleEvidence) -> TroubleEvidence:

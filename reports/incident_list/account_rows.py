@@ -79,6 +79,7 @@ def screen_rows(
     if not (others and has_fault):
         links = others
     clock = _clock(report.zone, is_dated=common_day(report.window) is None)
+    headlines.update(finding.title for finding in report.also_found)
     rows = []
     for link in main_links(links, most):
         row = account_row(link, clock)

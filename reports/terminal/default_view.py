@@ -36,7 +36,7 @@ MAX_FURTHER_OUTAGES = 20
 MAX_NOTES = 3
 _CLUES_BEFORE_STEPS = 5  # that matter more than the later steps, while the cause is not known
 _MAIN_LINKS, _FEWEST_LINKS = 5, 2
-_CLUES_OF_FAULT = 2  # where another finding gets the steps
+_CLUES_OF_FAULT = 3  # where another finding gets the steps
 _CITING_ASPECTS = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)  # their parts are printed with their places
 _ESSENTIAL_ASPECTS = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
 
@@ -128,10 +128,9 @@ def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool, is_over: bool)
 def _headline_lines(verdict: Verdict, terminal: Terminal, selection: _Selection) -> Iterator[str]:
     """Yield the headline, and below it the finding that gets the steps, if that is another."""
     if fault := verdict.fault:
-        groups = [group for group in labelled_parts(fault) if group.aspect in _ESSENTIAL_ASPECTS]
-        if selection.clue_count == 0:
-            groups = []
-        yield from fault_lines(fault, with_clues(groups, fault, min(selection.clue_count, _CLUES_OF_FAULT)), terminal)
+        aspects = _ESSENTIAL_ASPECTS if Aspect.MEANING in selection.aspects else {Aspect.SAID}
+        groups = [group for group in labelled_parts(fault) if group.aspect in aspects]
+        yield from fault_lines(fault, with_clues(groups, fault, _CLUES_OF_FAULT), terminal)
         verdict = verdict._replace(sentence=verdict.sequel)
     yield from headline_lines(verdict, terminal)
 
@@ -158,6 +157,9 @@ def _healthy_lines(report: Report, optional_steps: int, terminal: Terminal) -> l
 
 def _explanation_lines(report: Report, terminal: Terminal, selection: _Selection) -> Iterator[str]:
     """Yield the chosen parts of the explanation, and the deciding line unless one of them cites it."""
+    finding = report.verdict.finding
+    if report.verdict.fault and finding and not (finding.claim.outages or finding.resource):
+        return  # the room goes to the fault
     groups = [group for group in parts_not_in_state_lines(report.verdict, report) if group.aspect in selection.aspects]
     groups = with_clues(groups, report.verdict.finding, selection.clue_count)
     if told := report.told_incident:

@@ -75,15 +75,16 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
 def _incident_entry(
     data: ClusterData, incident: Incident, account: IncidentAccount, course: RecoveryCourse
 ) -> IncidentEntry:
-    """Shorten an account to its fault, and the first obstacle that has a cause of its own."""
-    faults = account.findings(LinkRole.FAULT)
-    obstacles = [finding for finding in account.findings(LinkRole.OBSTACLE) if _gives_reason(finding)][:1]
-    title = faults[0].title if faults else opening_statement(account, course).text
+    """Shorten an account to its fault, and the first setback that has a cause of its own."""
+    fault = account.fault.finding
+    later = (finding for link, finding in account.later_causes if link.role is not LinkRole.AFTERMATH)
+    setback = next(filter(_gives_reason, later), None)
+    title = fault.title if fault else opening_statement(account, course).text
     return _entry(data, incident, account, title)._replace(
         course=course,
         response=_response(incident, account, was_stranded=bool(course.obstacles)),
-        proof=tuple(line for finding in (*faults, *obstacles) for line in finding.evidence),
-        setback=obstacles[0].title if obstacles else None,
+        proof=tuple(line for finding in (fault, setback) if finding for line in finding.evidence),
+        setback=setback.title if setback else None,
     )
 
 

@@ -74,8 +74,7 @@ def _title(scope: PostmortemScope, onset_us: int | None) -> str:
 def _summary_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
     """Yield what went wrong first, how long service was interrupted, and whether it is over."""
     state = scope.report.state
-    faults = (link.statement for link in scope.account.links if link.role is LinkRole.FAULT)
-    yield next(faults, as_sentence(scope.report.verdict.sentence))
+    yield scope.account.fault.link.statement if scope.incident else as_sentence(scope.report.verdict.sentence)
     if interruption := impact.interruption_statement(scope):
         yield interruption
     elif state.outages and not (scope.incident and scope.incident.end_us):

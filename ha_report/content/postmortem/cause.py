@@ -32,8 +32,8 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
     """Yield the cause of the fault, then those of the obstacles and the aftermath."""
     later = [
         (link, finding)
-        for link, finding in scope.account.explained_links
-        if finding and link.role is not LinkRole.FAULT and link.kind is not FactKind.FENCING_NOTIFIED
+        for link, finding in scope.account.later_causes
+        if link.kind is not FactKind.FENCING_NOTIFIED
         if link.kind is None or has_cause(finding) or finding.basis is Basis.QUOTED
     ]
     if finding := scope.finding:

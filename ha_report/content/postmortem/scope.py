@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.incidents.account.build_account import account_of
-from ha_report.incidents.account.model import IncidentAccount, LinkRole
+from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import RecoveryCourse
 from ha_report.incidents.model import Incident
@@ -28,7 +28,7 @@ class PostmortemScope(NamedTuple):
         """The finding on the fault."""
         if self.incident is None:
             return self.report.verdict.finding
-        return next(iter(self.account.findings(LinkRole.FAULT)), None)
+        return self.account.fault.finding
 
     @property
     def onset_us(self) -> int | None:

@@ -8,7 +8,7 @@ from ha_report.content.summary.headline import finding_verdict
 from ha_report.facts.effects import OUTAGES
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import fault_finding, is_about_fault, telling_findings
-from ha_report.incidents.account.model import IncidentAccount, LinkRole
+from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import RecoveryCourse, course_of
 from ha_report.incidents.model import Incident
@@ -43,7 +43,7 @@ def with_fault(verdict: Verdict, incident: Incident, findings: Sequence[Finding]
 
 def opening_statement(account: IncidentAccount, course: RecoveryCourse) -> Statement:
     """Return the fault; if nothing failed, with what left the service with nowhere to run."""
-    fault = next(link for link in account.links if link.role is LinkRole.FAULT)
+    fault = account.fault.link
     if fault.kind in OUTAGES and course.obstacles:
         last = course.obstacles[-1]
         return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))

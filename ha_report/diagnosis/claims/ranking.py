@@ -67,8 +67,8 @@ class Rank(NamedTuple):
     spares_services: bool  # no service is down now because of it
     outage: OutageRelevance
     later_incidents: int  # among past troubles, the latest incident comes first
-    is_sequel: bool  # within a past incident, the fault comes first if anything is known of its cause
     spared_nodes: bool  # within a past incident, what took a node down comes first
+    is_sequel: bool  # and then the fault, if anything is known of its cause
     confidence: int
     time_us: int  # the earliest is most likely the cause of the others
 

@@ -4,10 +4,11 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
-from ha_report.history.time_bounds import Bounds, at, last_of
+from ha_report.history.time_bounds import Bounds, at, is_later, last_of
 from ha_report.incidents.account.interventions import repair_links, trigger_links
 from ha_report.incidents.account.lasting_links import lasting_links
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole, link_of
@@ -33,6 +34,7 @@ def account_of(
     triggers = sorted(_untold(trigger_links(data, incident, fault.finding), []), key=_position)
     repairs = list(_untold(repair_links(data, incident, course), triggers))
     consequences = [link for link in consequences_of(data, incident) if not _is_told(link, fault.link, repairs)]
+    consequences = [link for link in consequences if not _precedes(link, fault.link)]
     obstacles = list(_obstacle_links(data, incident, course, [fault, *troubles]))
     if obstacles and incident.lasts:  # these also say who put a node in standby
         consequences = [link for link in consequences if link.kind not in (FactKind.STANDBY, FactKind.MAINTENANCE)]
@@ -63,6 +65,11 @@ def _consequences(data: ClusterData, incident: Incident) -> list[AccountLink]:
 
 def _position(link: AccountLink) -> tuple[int, int]:
     return link.time.time_us or END_OF_TIME, _ROLES_AT_ONE_TIME.index(link.role)
+
+
+def _precedes(link: AccountLink, fault: AccountLink) -> bool:
+    """Say whether a link is surely older than the fault, as is a move that was complete before anything failed."""
+    return link.time.latest_us is not None and is_later(fault.time.earliest_us, link.time.latest_us + CLOCK_SKEW)
 
 
 def _untold(links: Iterable[AccountLink], told: Iterable[AccountLink]) -> Iterator[AccountLink]:

@@ -21,6 +21,11 @@ def is_fencing(fact: Fact) -> bool:
     return fact.kind in _FENCINGS or (fact.kind is FactKind.ABSENT and fact.how == Onset.FENCED.value)
 
 
+def is_spontaneous(trouble: Fact) -> bool:
+    """Say whether a trouble came by itself, and not of something that the cluster did."""
+    return trouble.kind in _LOSSES_OF_CONTACT or trouble.detail == "monitor"
+
+
 def onset_of(incident: Incident) -> list[Fact]:
     """Return the first trouble, and those that are other signs of it, as a split is of a broken link."""
     if not incident.troubles:
@@ -66,15 +71,17 @@ def fault_finding(incident: Incident, findings: Sequence[Finding]) -> Finding | 
 def is_about_fault(incident: Incident, finding: Finding) -> bool:
     """Say whether a finding of an incident is about its beginning, and not about what came of that."""
     onset = onset_of(incident)
-    if not onset or onset[0].time_us is None:  # nothing shows what came first
+    if not onset or onset[0].time_us is None or onset[0].how == Onset.UNKNOWN.value:  # nothing shows what came first
         return True
-    if not any(can_explain(finding, fact) for fact in onset):
+    claimed = set(finding.claim.facts)
+    explained = [fact for fact in incident.troubles if fact.id in claimed]
+    is_after_fencing = any(fact.kind is FactKind.FENCING_NOTIFIED and fact is not onset[0] for fact in explained)
+    if is_after_fencing or not any(can_explain(finding, fact) for fact in onset):
         return False
-    if any(fact.id in finding.claim.facts for fact in onset):
+    if any(fact.id in claimed for fact in onset):
         return True
     if finding.resource and onset[0].resource is None and finding.claim.topic is Topic.FAULT:
         return False
-    explained = [fact for fact in incident.troubles if fact.id in finding.claim.facts]
     if explained:
         return onset[0].kind is not FactKind.FAILED and all(map(is_fencing, explained))
     return finding.time is None or microseconds(finding.time) <= order_of(onset[-1]) + SETTLED

@@ -14,6 +14,7 @@ from ha_report.history.last_state import resource_location
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
+from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.wording.resource_sentences import UNPROMOTED_RUN
@@ -29,7 +30,8 @@ def lasting_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
     """Yield what holds at the end, outages first.  A ban is an obstacle while a service is down, and else aftermath."""
     present = _present_facts(data, incident)
     is_down = any(fact.kind in OUTAGES for fact in present)
-    for statement in describe_facts(data, present, time_formatter(data)):
+    statements = {each.text: each for each in describe_facts(data, present, time_formatter(data))}
+    for statement in statements.values():
         facts = [fact_with_id(data, fact_id) for fact_id in statement.facts]
         first = facts[0]
         if first.kind in _RUNS and not is_down:
@@ -80,7 +82,8 @@ def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
 
 def _final_state(data: ClusterData, incident: Incident, resource: str) -> Iterator[Fact]:
     """Yield what keeps the cluster from acting on a resource, and where it runs unless a response says so."""
-    arrivals = {fact.end for fact in incident.facts if fact.resource == resource and fact.kind in OUTAGES and fact.end}
+    outages = [fact for fact in incident.facts if fact.resource == resource and fact.kind in OUTAGES and fact.end]
+    arrivals = {fact.end for fact in outages}
     lasting = _ongoing_facts(data, resource)
     if arrivals or incident.number != len(incidents_of(data)):  # where it went after that is another story
         lasting = [fact for fact in lasting if fact.span[0] <= incident.span[1] + SETTLED]
@@ -91,8 +94,8 @@ def _final_state(data: ClusterData, incident: Incident, resource: str) -> Iterat
     elif replicas := {row.node for row in states_of(data, resource) if row.role in UNPROMOTED}:
         is_current = incident.lasts or incident.number == len(incidents_of(data))
         yield from (run._replace(detail=UNPROMOTED_RUN) for run in runs if run.node in replicas and is_current)
-    else:
-        yield from (run for run in runs if run.begin not in arrivals)
+    elif not any(run_after(data, fact) for fact in outages):
+        yield from runs
 
 
 @per_cluster

@@ -16,7 +16,7 @@ class LinkRole(Enum):
     """The part that something played in an incident."""
 
     TRIGGER = "trigger"  # the request or change that set it off
-    FAULT = "fault"  # the first trouble
+    FAULT = "fault"  # the first trouble, or a new one while the services were running
     RESPONSE = "response"  # what the cluster did
     OBSTACLE = "obstacle"  # what held the recovery up
     REPAIR = "repair"  # what people did about the fault or an obstacle
@@ -57,9 +57,15 @@ class IncidentAccount(NamedTuple):
         """The links alone."""
         return tuple(link for link, _ in self.explained_links)
 
-    def findings(self, *roles: LinkRole) -> list[Finding]:
-        """Return the findings on the links that have one of the roles."""
-        return [finding for link, finding in self.explained_links if finding and link.role in roles]
+    @property
+    def fault(self) -> ExplainedLink:
+        """The first trouble.  Planned work has none."""
+        return next(each for each in self.explained_links if each.link.role is LinkRole.FAULT)
+
+    @property
+    def later_causes(self) -> list[tuple[AccountLink, Finding]]:
+        """The other links that a finding explains."""
+        return [(link, finding) for link, finding in self.explained_links if finding and link is not self.fault.link]
 
 
 def link_of(role: LinkRole, time: Bounds, statement: Statement, facts: Sequence[Fact]) -> AccountLink:

@@ -90,13 +90,14 @@ def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, m
     """Return the parts that went the same way; if all did, the service stands for them."""
     way = arrival.kind, arrival.node, arrival.others
     parts = [move for move in moves if (move.kind, move.node, move.others) == way] or [arrival]
+    parts.sort(key=lambda part: part.span[1])
     service = service_of(data, str(arrival.resource))
     names = [str(part.resource) for part in parts]
     if service is None or len(names) == 1 or outage.service in names or set(names) != set(service.resources):
         return parts
     if len(names) > _MAX_NAMED_PARTS:
         return [arrival._replace(resource=outage.service)]
-    return [arrival._replace(resource=Phrase("{what} ({why})", what=outage.service, why=listed(names)))]
+    return [arrival._replace(resource=Phrase("{what} ({why})", what=outage.service, why=listed(service.resources)))]
 
 
 def _brief(arrival: Fact, former_node: str | None) -> str:

@@ -15,6 +15,7 @@ from ha_report.incidents.account.fault import (
     cause_key,
     fault_finding,
     is_fencing,
+    is_spontaneous,
     onset_of,
     telling_findings,
 )
@@ -122,17 +123,26 @@ def _trouble_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> A
 
 
 def _role_of(data: ClusterData, incident: Incident, trouble: Fact) -> LinkRole:
-    """A later trouble held the recovery up if a service was waiting for what failed."""
+    """A later trouble held the recovery up if a service was waiting for what failed.  A new one is a further fault."""
     if trouble.kind is FactKind.FENCING_FAILED:
         return LinkRole.OBSTACLE
     if trouble.kind in (FactKind.FENCING_NOTIFIED, FactKind.RAN_TWICE):
         return LinkRole.AFTERMATH
+    if is_spontaneous(trouble) and not any(_was_down_before(outage, trouble) for outage in incident.outages):
+        return LinkRole.FAULT
     service = service_of(data, trouble.resource) if trouble.resource else None
     for outage in reversed(incident.outages):
         is_waiting = outage.end is None or order_of(trouble) <= max(fact.span[1] for fact in outage.facts)
         if is_waiting and (service is None or service.name == outage.service):
             return LinkRole.AFTERMATH if _is_of_spare_copy(data, trouble, outage) else LinkRole.OBSTACLE
     return LinkRole.AFTERMATH
+
+
+def _was_down_before(outage: ServiceOutage, trouble: Fact) -> bool:
+    """Say whether a trouble came in the middle of an outage."""
+    return order_of(outage.facts[0]) < trouble.span[0] and order_of(trouble) <= max(
+        fact.span[1] for fact in outage.facts
+    )
 
 
 def _is_of_spare_copy(data: ClusterData, trouble: Fact, outage: ServiceOutage) -> bool:

@@ -7,7 +7,7 @@ from click.testing import CliRunner
 from ha_report import demo
 from ha_report.commands.main import main
 from reports.postmortem.as_markdown import render
-from tests.support.bundle_reports import report_of
+from tests.reports.postmortem.web_cluster import report_of
 from tests.support.paths import ROOT
 
 MORNING = demo.path("morning")

@@ -30,9 +30,9 @@ def most(bounds):
 
 
 def order(case):
-    """There is one fault.  Triggers lie before it, all else lies after it, and no link is told twice."""
+    """Triggers lie before the first fault, all else lies after it, and no link is told twice."""
     for entry in case.report.incidents:
-        [fault] = [link for link in entry.account if link.role is LinkRole.FAULT]
+        fault, *_ = [link for link in entry.account if link.role is LinkRole.FAULT]
         for link in entry.account:
             cause, effect = (link, fault) if link.role is LinkRole.TRIGGER else (fault, link)
             if most(effect.time) + SLACK_US < least(cause.time):
