@@ -21,6 +21,7 @@ from ha_report.diagnosis.causes.symptom_match import (
     MAX_SEARCHED_LENGTH,
     FoundSymptom,
     fill_sentence,
+    fits_any_program,
     is_generic_match,
     values_in,
 )
@@ -29,7 +30,7 @@ from ha_report.diagnosis.probes.row_tests import TESTS
 from ha_report.history.last_state import cluster_nodes, resource_location
 from ha_report.knowledge.base import needs_service
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, RULED_OUT
-from ha_report.knowledge.model import BREADTH_ALL_AGENTS, Advice, CandidateCause, CommandStep, Step, Symptom
+from ha_report.knowledge.model import Advice, CandidateCause, CommandStep, Step, Symptom
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import without_header
 from ha_report.logs.lines.named_things import Error, Message
@@ -121,7 +122,7 @@ def _plain_row(
 def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause) -> Cause:
     """Keep a row from claiming more than its message states."""
     symptom = match.symptom
-    if row.basis is not Basis.CONFIRMED and _fits_any_program(match):
+    if row.basis is not Basis.CONFIRMED and fits_any_program(match):
         if ended_on_full_file_system(inquiry.trouble, row):
             return row._replace(clause=Phrase("a file system that it writes to was full"))
         if _blames_setting_of_service(inquiry, match):
@@ -141,14 +142,6 @@ def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause) -> Cause:
     if row.confidence in (CAUSE_UNKNOWN, POSSIBLE):
         return row._replace(basis=Basis.NONE)
     return row
-
-
-def _fits_any_program(match: FoundSymptom) -> bool:
-    """Say whether a row knows nothing of the writer: it is a class of errors, or has an agent's words for a service's."""
-    symptom = match.symptom
-    if symptom.is_site_specific or not symptom.agents or symptom.breadth != BREADTH_ALL_AGENTS:
-        return False
-    return bool(symptom.error_class) or match.is_from_service
 
 
 def _blames_setting_of_service(inquiry: Inquiry, match: FoundSymptom) -> bool:

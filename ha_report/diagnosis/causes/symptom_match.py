@@ -11,7 +11,7 @@ from ha_report.cluster.nodes.node_paths import is_program_path
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import active_site, built_in_symptoms, cached_by_site, symptoms
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
-from ha_report.knowledge.model import BREADTH_FAMILY, BREADTH_ONE_AGENT, Symptom
+from ha_report.knowledge.model import BREADTH_ALL_AGENTS, BREADTH_FAMILY, BREADTH_ONE_AGENT, Symptom
 from ha_report.logs.lines.message_form import is_generic_error
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.translation import Phrase
@@ -322,3 +322,11 @@ def placeholder_values_in(text: str) -> dict[str, str]:
         "path": [path for path in subjects_of(message) if path.startswith("/") and not is_program_path(path)],
     }
     return {name: values[0] for name, values in candidates.items() if len(set(values)) == 1}
+
+
+def fits_any_program(match: FoundSymptom) -> bool:
+    """Say whether a row knows nothing of the writer: it is a class of errors, or has an agent's words for a service's."""
+    symptom = match.symptom
+    if symptom.is_site_specific or not symptom.agents or symptom.breadth != BREADTH_ALL_AGENTS:
+        return False
+    return bool(symptom.error_class) or match.is_from_service

@@ -1,0 +1,87 @@
+"""A finding's trouble, incidents, decision, open question and chosen clues."""
+
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+import ha_report
+from ha_report.commands.analyze import analyze
+from ha_report.commands.show import show
+from ha_report.content.chosen_evidence import with_evidence
+from ha_report.diagnosis.engine import findings_of
+from ha_report.results.finding import Basis
+from ha_report.troubles.by_fact import trouble_with_id
+from tests.support.cluster_data import data_of
+
+MORNING = Path(ha_report.__file__).parent / "demo/morning"
+RESULT = "pacemaker-controld[9]: notice: Result of {} operation for ledger on red: {}"
+STARTED, DIED = RESULT.format("start", "ok"), RESULT.format("monitor", "not running")
+TO_BE_FENCED = (
+    "pengine[8]: warning: Node blue will be fenced because of resource failure(s)",
+    "stonith-ng[7]: notice: Operation reboot of blue by red for crmd.9@red.00000000: OK",
+    "crmd[9]: notice: Node blue state is now lost",
+)
+
+
+def first_finding(folder, *messages):
+    lines = (f"2025-05-04T10:00:{2 * number:02}+00:00 red {message}\n" for number, message in enumerate(messages))
+    (folder / "messages").write_text("".join(lines))
+    with data_of(folder) as data:
+        return findings_of(data)[0]
+
+
+def test_a_finding_names_its_trouble_and_its_incident():
+    with data_of(MORNING) as data:
+        claims = {finding.rule: finding.claim for finding in findings_of(data)}
+        assert (claims["node-lost"].incidents, claims["service-died"].incidents) == ((1,), (2,))
+        trouble = trouble_with_id(data, claims["service-died"].trouble_id)
+        assert (trouble.resource, trouble.node, trouble.operation) == ("shop", "node01", "monitor")
+
+
+def test_a_window_that_numbers_the_incidents_anew_keeps_their_findings():
+    assert "SIGSEGV" in CliRunner().invoke(show, [str(MORNING), "--from", "13:55", "--incident", "1"]).output
+
+
+def test_the_clues_to_show_do_not_depend_on_the_title():
+    with data_of(MORNING) as data:
+        finding = next(each for each in findings_of(data) if each.rule == "service-died")
+        observed = with_evidence(data, [finding])[0].observed
+        shown = [clue.text for clues in observed.parts.values() for clue in clues if clue.place is not None]
+        assert shown
+        assert with_evidence(data, [finding._replace(title=" ".join(shown))])[0].observed == observed
+
+
+def test_each_output_says_what_a_crash_leaves_open(tmp_path):
+    arguments = [str(MORNING), "--incident", "2"]
+    CliRunner().invoke(analyze, [*arguments, "-o", str(tmp_path / "out")])
+    texts = [(tmp_path / "out" / name).read_text() for name in ("report.md", "index.html", "report.json")]
+    for text in (*texts, " ".join(CliRunner().invoke(show, arguments).output.split())):
+        assert "why the process crashed is not known" in text
+        assert "cause not known" not in text
+
+
+def test_a_bare_failure_has_no_narrower_question(tmp_path):
+    finding = first_finding(tmp_path, STARTED, DIED)
+    assert (finding.basis, finding.open_question) == (Basis.NONE, None)
+
+
+@pytest.mark.parametrize(("call", "basis"), [("write the index", Basis.STATED), ("create semaphores", Basis.QUOTED)])
+def test_only_a_failed_write_states_that_a_file_system_was_full(tmp_path, call, basis):
+    (tmp_path / "crm.txt").write_text("node red\nprimitive ledger systemd:ledger op monitor interval=10s\n")
+    said = f"ledger[5]: FATAL: cannot {call}: No space left on device"
+    pause = ["chronyd[3]: Selected source 192.0.2.1"] * 20
+    assert first_finding(tmp_path, said, DIED, RESULT.format("stop", "ok"), *pause, STARTED).basis is basis
+
+
+def test_an_old_reason_for_a_fencing_is_decided_and_certain_but_not_confirmed(tmp_path):
+    finding = first_finding(tmp_path, *TO_BE_FENCED)
+    assert finding.title.endswith(": a resource had failed there")
+    assert (finding.confidence, finding.basis) == ("certain", Basis.STATED)
+    assert [tested.kind for tested in finding.claim.tested if tested.is_chosen] == ["state"]
+    assert "most often a stop" in finding.remedy[0]
+
+
+def test_the_failed_stop_leads_where_an_old_scheduler_names_no_resource(tmp_path):
+    failed = "crmd[9]: warning: Action 4 (ledger_stop_0) on blue failed (target: 0 vs. rc: 1): Error"
+    assert first_finding(tmp_path, failed, *TO_BE_FENCED).rule == "stop-failed"
