@@ -35,7 +35,7 @@ MAX_OTHER_FINDINGS = 3
 MAX_FURTHER_OUTAGES = 20
 MAX_NOTES = 3
 _CLUES_BEFORE_STEPS = 5  # that matter more than the later steps, while the cause is not known
-_MAIN_LINKS, _FEWEST_LINKS = 5, 2
+_MAIN_LINKS = 5
 _CLUES_OF_FAULT = 3  # where another finding gets the steps
 _CITING_ASPECTS = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)  # their parts are printed with their places
 _ESSENTIAL_ASPECTS = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
@@ -112,8 +112,6 @@ def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool, is_over: bool)
     selection = selection._replace(clue_count=needed_clues, incidents="count")
     yield selection
     selection = selection._replace(aspects=_ESSENTIAL_ASPECTS)
-    if not is_over:  # the way out matters more than the way in
-        selection = selection._replace(link_count=_FEWEST_LINKS)
     first_command = next((step.number for step in plan[:remedy_count] if step.commands), min(remedy_count, 1))
     if is_over:  # what happened then matters more than any step
         first_command = 0

@@ -19,7 +19,14 @@ from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
 
-_ROLES_AT_ONE_TIME = (LinkRole.TRIGGER, LinkRole.OBSTACLE, LinkRole.REPAIR, LinkRole.RESPONSE, LinkRole.AFTERMATH)
+_ROLES_AT_ONE_TIME = (
+    LinkRole.TRIGGER,
+    LinkRole.FAULT,
+    LinkRole.OBSTACLE,
+    LinkRole.REPAIR,
+    LinkRole.RESPONSE,
+    LinkRole.AFTERMATH,
+)
 
 
 def account_of(
