@@ -120,8 +120,8 @@ def write_report(
 
         click.echo("\n".join(state_and_headline(contents.report, options.terminal(language))))
         failures, nodes = len(data.failed_operations), len(data.nodes)
-        click.echo(f"Wrote {page}: {count_text(failures, 'failed operation')}, {count_text(nodes, 'node')}.")
         click.echo(page_contents_text(logs, is_masked=redact))
+        click.echo(f"Wrote {page}: {count_text(failures, 'failed operation')}, {count_text(nodes, 'node')}.")
     print_problems(mask.warnings)
     if pseudonyms:
         problems += _write_map(pseudonyms, _pseudonym_map_path(dest), quiet=quiet)

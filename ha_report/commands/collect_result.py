@@ -89,8 +89,8 @@ def _write_report(options: CollectOptions, folder: Path, dest: Path, manifest: M
     if not options.quiet:
         failures = len(data.failed_operations)
         noun = "operation" if failures == 1 else "operations"
-        click.echo(f"Wrote {dest / 'index.html'}: {failures} failed {noun}.")
         click.echo(page_contents_text(options.logs))
+        click.echo(f"Wrote {dest / 'index.html'}: {failures} failed {noun}.")
 
 
 def _print_verdict(report: Report, manifest: Manifest, language: str) -> None:
