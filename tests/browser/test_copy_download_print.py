@@ -109,12 +109,23 @@ def test_a_button_says_that_it_copied_and_then_its_name_again(browser, pages):
     assert button.text == "Copied"
 
 
+def pop_supporting_lines(report):
+    """Remove and return the clues and the parts' lines, of which a page has only those that it shows."""
+    lines = []
+    for finding in report["findings"]:
+        lines += [clue for clues in (finding.pop("observed") or {}).values() for clue in clues]
+        lines += [line for part in finding["parts"] for line in part.pop("evidence")]
+    return {line["text"] for line in lines}
+
+
 @pytest.mark.parametrize("name", ["one failed start", "hostile", "5,000 events", "demo nic", "demo heartbeat"])
 def test_the_json_that_the_page_gives_is_report_json(browser, pages, downloads, name):
     opened(browser, pages[name])
     given = json.loads(downloaded(browser, downloads, "json", "report.json"))
-    assert given == json.loads(file_next_to(pages[name], "report.json"))
     jsonschema.Draft202012Validator(CLOSED).validate(given)
+    written = json.loads(file_next_to(pages[name], "report.json"))
+    assert pop_supporting_lines(given) <= pop_supporting_lines(written)
+    assert given == written
     assert [entry for entry in browser.get_log("browser") if "favicon" not in entry["message"]] == []
 
 
