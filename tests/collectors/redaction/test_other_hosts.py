@@ -22,7 +22,7 @@ from tests.collectors.redaction.anonymizing import anonymous
         ("GET https://ha:x@vcenter.acme.shop/sdk", "GET https://ha:x@host1.domain1.example/sdk"),
         ("subject=CN = gw.acme.shop, DNS:*.acme.biz", "subject=CN = host1.domain1.example, DNS:*.domain2.example"),
         ("AH02565: www.acme.com:443 in /var/www", "AH02565: host1.domain1.example:443 in /var/www"),
-        ("mail to ops@acme.org", "mail to ops@domain1.example"),
+        ("mail to ops@acme.org", "mail to user1@domain1.example"),
         ("-----BEGIN CERTIFICATE-----\nd3d3LmFjbWUu\nY29t\n-----END CERTIFICATE-----", "-----BEGIN CERTIFICATE-----\n******\n-----END CERTIFICATE-----"),
         ("2026-11-23T02:01:35+09:00 kyoto sshd[7]: x", "2026-11-23T02:01:35+09:00 host1 sshd[7]: x"),
     ],
