@@ -19,7 +19,7 @@ INCIDENTS = [
     ("09:00:19", "pacemaker-controld on node02", {}),
     ("09:01:30", "node02 was cut off", {"migrator": 8.5, "rsc_node02": 8.5}),
     ("09:04:20", "crm_resource --fail", {"group-1": 25}),
-    ("09:05:31", "fenced node01", {"group-1": 16, "rsc_node01": 1, "migrator": 1}),
+    ("09:05:31", "corosync on node01", {"group-1": 16, "rsc_node01": 1, "migrator": 1}),
     ("09:10:30", "pacemaker-based on node02", {"group-1": 24}),
     ("09:13:32", "quorum", {"group-1": 136, **dict.fromkeys(OTHERS, 82)}),
 ]
