@@ -24,6 +24,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.departures import Departure, departures
+from ha_report.cluster.nodes.signs_of_life import silent_since
 from ha_report.cluster.time_tolerances import AFTER_SPLIT, DAEMON_OUTAGE, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
 from ha_report.files.safe_regex import lazy_compile
 
@@ -113,20 +114,20 @@ def outage_of_daemon(death: TimedEvent) -> tuple[int, int]:
 
 def causing_death(data: ClusterData, departure: Departure) -> Event | None:
     """Return the death of a daemon that caused the other nodes to lose its node."""
-    return next(_deaths_causing(daemon_deaths(data), departure), None)
+    return next(_deaths_causing(data, daemon_deaths(data), departure), None)
 
 
 def departures_caused_by(data: ClusterData, deaths: list[Event]) -> Iterator[Departure]:
     """Yield the departures that followed from the deaths in `deaths`, which must be sorted by time."""
-    return (departure for departure in departures(data) if any(_deaths_causing(deaths, departure)))
+    return (departure for departure in departures(data) if any(_deaths_causing(data, deaths, departure)))
 
 
-def _deaths_causing(deaths: list[Event], departure: Departure) -> Iterator[Event]:
-    """Yield the deaths on a node just before it was lost."""
-    if departure.kind not in ("lost", "fenced"):
+def _deaths_causing(data: ClusterData, deaths: list[Event], departure: Departure) -> Iterator[Event]:
+    """Yield the deaths on a node just before it was lost.  With a long token, it was silent long before that."""
+    if not deaths or departure.kind not in ("lost", "fenced"):
         return iter(())
     noticed = _loss_noticed_us(departure)
-    near = between(deaths, noticed - DEATH_NOTICED, noticed + ROUNDING)
+    near = between(deaths, min(noticed, silent_since(data, departure)) - DEATH_NOTICED, noticed + ROUNDING)
     return (death for death in near if death.writer == departure.node)
 
 

@@ -29,6 +29,7 @@ from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_node_findings
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_node_findings
@@ -179,6 +180,8 @@ def _title(data: ClusterData, episode: Episode, quorum: Fact | None) -> Phrase:
     departure = episode.departure
     if quorum and departure.kind == "lost":
         effect = describe_start(data, [quorum], None).text
+        if quorum.lasts and any(reason.node is None for reason in missing_vote_reasons(data)):
+            effect = Phrase("{effect}, and the quorum device gives no vote", effect=effect)
         return Phrase("{title}; {effect}", title=headline(data, episode.fact), effect=effect)
     if _orderly_leave(data, episode):
         return loss_headline(data, episode.fact, Phrase("its corosync was stopped before Pacemaker had shut down"))
