@@ -1,0 +1,76 @@
+"""The recorder's clock: a sample at each tick.  All that can block runs in other threads."""
+
+import os
+import signal
+import sys
+import time
+
+from collectors.recorder import cgroups
+from collectors.recorder.daemons import Daemons
+from collectors.recorder.kernel_files import Task, read
+from collectors.recorder.measures import TopUsers, measures_between, read_counters
+from collectors.recorder.mounts import mounts_of
+from collectors.recorder.operations import Operations
+from collectors.recorder.processes import scheduled_s, uptime_s
+from collectors.recorder.store import Store
+from ha_report.files.recorder_format import TICK_S, UNIT, Fields, record_line
+
+
+class Lateness:
+    """Measures how late each tick is, apart from what the recorder's own processor limit explains."""
+
+    def __init__(self, own_group: cgroups.Group | None) -> None:
+        self._own_group = own_group
+        self._last = self._clocks_s()
+
+    def _clocks_s(self) -> tuple[float, ...]:
+        throttled_s = cgroups.throttled_s(self._own_group) if self._own_group else 0
+        return uptime_s(), time.time(), scheduled_s(os.getpid())[1], throttled_s
+
+    def measure(self) -> Fields:
+        """Return the delay since the last tick, how much of it was a wait for a processor, and any jump of the date."""
+        before, self._last = self._last, self._clocks_s()
+        passed_s, dated_s, queued_s, throttled_s = (new - old for old, new in zip(before, self._last, strict=True))
+        return {
+            "late": max(0, passed_s - TICK_S - throttled_s),
+            "queued": round(max(0, queued_s - throttled_s), 1) or None,
+            "throttled": round(throttled_s, 1) or None,
+            "jump": round(dated_s - passed_s) or None,
+        }
+
+
+def main(folder: str) -> None:
+    """Record into a directory until a signal ends the process."""
+    try:
+        store = Store(folder)
+    except BlockingIOError:
+        sys.exit(f"Error: a recorder is already writing to {folder}.")
+    except OSError as error:
+        sys.exit(f"Error: cannot record in {folder}: {error.strerror}.")
+    os.chdir("/")  # keeps no mount busy
+    for number in (signal.SIGTERM, signal.SIGINT):
+        signal.signal(number, lambda *_: sys.exit(0))
+    store.write(record_line(time.time(), "start", {"uptime": uptime_s()}))
+    try:
+        _tick(store)
+    finally:
+        store.write(record_line(time.time(), "stop", {}))
+        store.close()
+
+
+def _tick(store: Store) -> None:
+    groups = cgroups.groups_of(read("/proc/self/cgroup"), "cpu", mounts_of(os.getpid()))
+    lateness = Lateness(next((group for group in groups if group.name == UNIT), None))
+    daemons, top_users = Daemons(), TopUsers(store.write)
+    operations = Operations(daemons, store.write)
+    check, search = Task(operations.check), Task(top_users.search)
+    counters = read_counters()
+    while True:
+        check.start()
+        time.sleep(TICK_S)
+        before, counters = counters, read_counters()
+        sample = lateness.measure() | measures_between(before, counters) | {"corosync": daemons.corosync_state()}
+        store.write(record_line(time.time(), "sample", sample))
+        operations.is_corosync_stuck = sample["corosync"] not in ("ran", "absent", "")
+        if top_users.is_due(sample):
+            search.start()
