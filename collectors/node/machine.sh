@@ -174,6 +174,24 @@ sar_of_day() {
     done
 }
 
+# ---- the recorder
+
+records=/var/lib/ha-report/records
+
+# Prints the recorder's lines of the window and of the five minutes before it.  Their times are in UTC, and sort as text.
+recorded_lines() {
+    local records_file records_from records_to
+    records_from=$(date -u -d "@$((from - 300))" +%Y-%m-%dT%H:%M:%S)
+    records_to=$(date -u -d "@$((to + 1))" +%Y-%m-%dT%H:%M:%S)
+    [ -r "$records" ] || { echo "$records: Permission denied" >&2; return 1; }
+    for records_file in "$records"/*.txt; do
+        [ -f "$records_file" ] || continue
+        [ "$(stat -c %Y -- "$records_file")" -ge $((from - 300)) ] || continue
+        read_file "$records_file" tr -d '\000' |
+            awk -v from="$records_from" -v to="$records_to" '$1 == "format" || ($1 >= from && $1 < to)'
+    done
+}
+
 # ---- cron jobs and timers
 
 # Prints the timers, then the runs of cron jobs and of the timers' services in the window.

@@ -36,5 +36,6 @@ MACHINE = (
     Item("pstore.txt", "pstore_messages | titled crash", NOTHING, needs="/sys/fs/pstore /var/lib/systemd/pstore"),
     Item("security.txt", "security_modes | titled security", NOTHING, needs="/etc/selinux/config /sys/fs/selinux/enforce /sys/module/apparmor"),
     Item("denials.txt", "denials | titled denials", NOTHING, needs="/var/log/audit /etc/audit/auditd.conf"),
+    Item("recorder.txt", "recorded_lines | titled recorder", NOTHING, 20, needs="/var/lib/ha-report/records"),
     Item("bonds.txt", "head -v -n 500 /proc/net/bonding/* 2>/dev/null | titled bonds", NOTHING, needs="/proc/net/bonding"),
 )  # fmt: skip

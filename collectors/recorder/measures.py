@@ -11,7 +11,7 @@ from collectors.recorder.look import identity
 from collectors.recorder.processes import Process, process_of, uptime_s
 from ha_report.files.recorder_format import Fields, record_line
 
-_PRESSED = {"cpu_pressure": 50, "io_pressure": 30, "memory_pressure": 10, "cpu": 95, "iowait": 30, "swapped": 200, "late": 1}
+_PRESSED = {"cpu_pressure": 50, "io_pressure": 30, "memory_pressure": 10, "cpu_busy": 95, "iowait": 30, "swap_out": 100, "lateness": 1}
 _SEARCH_SHARE, _SAVED_CPU_S = 0.0007, 0.15  # of a core for the search of top users, and how much of that can be saved up
 _SEARCH_PAUSE_S, _MEASURE_S, _MAX_CANDIDATES = 5, 0.5, 200
 
@@ -28,7 +28,7 @@ class Counters(NamedTuple):
     time_s: float
     stalled_us: dict[str, int]
     cpu_ticks: list[int]
-    swapped_pages: int
+    swapped_pages: dict[str, int]
     disks: dict[str, _Disk]
     link_errors: dict[str, int]
 
@@ -43,7 +43,7 @@ def read_counters(proc: str = "/proc") -> Counters:
         time_s=uptime_s(),
         stalled_us={name: int(line.rpartition("=")[2]) for name, line in pressures.items() if line},
         cpu_ticks=[int(word) for word in read(f"{proc}/stat", 256).split()[1:9]],
-        swapped_pages=counter(paging, "pswpin ") + counter(paging, "pswpout "),
+        swapped_pages={"swap_in": counter(paging, "pswpin "), "swap_out": counter(paging, "pswpout ")},
         disks={row[2]: _Disk(int(row[3]) + int(row[7]), int(row[6]) + int(row[10]), int(row[11])) for row in disks if row[12:]},
         link_errors={row[0]: int(row[3]) + int(row[11]) for row in links if row[12:]},
     )
@@ -58,8 +58,8 @@ def measures_between(old: Counters, new: Counters) -> Fields:
     ticks = [max(0, after - before) for before, after in zip(old.cpu_ticks, new.cpu_ticks, strict=False)]
     if total := sum(ticks):
         idle, iowait, steal = (100 * ticks[column] / total for column in (3, 4, 7))
-        fields |= {"cpu": round(100 - idle - iowait - steal), "iowait": round(iowait), "steal": round(steal)}
-    fields["swapped"] = max(0, new.swapped_pages - old.swapped_pages) / span_s
+        fields |= {"cpu_busy": round(100 - idle - iowait - steal), "iowait": round(iowait), "steal": round(steal)}
+    fields |= {name: max(0, pages - old.swapped_pages[name]) / span_s for name, pages in new.swapped_pages.items()}
     waits = ((_wait_ms(old.disks.get(name, disk), disk, span_s), name) for name, disk in new.disks.items())
     wait_ms, disk_name = max(waits, default=(0, ""))
     errors, link = max(((count - old.link_errors.get(name, count), name) for name, count in new.link_errors.items()), default=(0, ""))

@@ -32,7 +32,7 @@ class Lateness:
         before, self._last = self._last, self._clocks_s()
         passed_s, dated_s, queued_s, throttled_s = (new - old for old, new in zip(before, self._last, strict=True))
         return {
-            "late": max(0, passed_s - TICK_S - throttled_s),
+            "lateness": max(0, passed_s - TICK_S - throttled_s),
             "queued": round(max(0, queued_s - throttled_s), 1) or None,
             "throttled": round(throttled_s, 1) or None,
             "jump": round(dated_s - passed_s) or None,
@@ -40,7 +40,7 @@ class Lateness:
 
 
 def main(folder: str) -> None:
-    """Record into a directory until a signal ends the process."""
+    """Record into a directory until it is removed, or a signal ends the process."""
     try:
         store = Store(folder)
     except BlockingIOError:
@@ -65,7 +65,7 @@ def _tick(store: Store) -> None:
     operations = Operations(daemons, store.write)
     check, search = Task(operations.check), Task(top_users.search)
     counters = read_counters()
-    while True:
+    while not store.is_removed:
         check.start()
         time.sleep(TICK_S)
         before, counters = counters, read_counters()

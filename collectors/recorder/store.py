@@ -10,6 +10,7 @@ import threading
 import time
 from contextlib import suppress
 
+from collectors.recorder.kernel_files import link
 from ha_report.files.recorder_format import TITLE, VERSION, record_line
 
 FILE_BYTES, MAX_FILES = 1_000_000, 48
@@ -41,6 +42,11 @@ class Store:
             with suppress(queue.Full):
                 self._waiting.put_nowait(lines)
 
+    @property
+    def is_removed(self) -> bool:
+        """Whether the directory is gone, as after `watch off`."""
+        return not self._writer.is_alive()
+
     def close(self, within_s: float = 2) -> None:
         """Write what is waiting, if the disk allows."""
         with suppress(queue.Full):
@@ -48,7 +54,7 @@ class Store:
         self._writer.join(within_s)
 
     def _write_waiting(self) -> None:
-        while lines := self._waiting.get():
+        while (lines := self._waiting.get()) and not link(f"/proc/self/fd/{self._folder}").endswith(" (deleted)"):
             with suppress(OSError):
                 self._append(lines.encode())
         with suppress(OSError):

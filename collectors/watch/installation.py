@@ -11,6 +11,7 @@ from pathlib import Path
 from collectors.collect import this_node
 from collectors.node import ssh
 from collectors.node.receive import escape_controls
+from collectors.watch.recorder_service import UNIT_TEXT
 from ha_report.errors import UserError
 
 HOME = Path("/var/lib/ha-report")
@@ -48,8 +49,13 @@ def switch_on(
     return problems
 
 
+def start_recorders(access: ssh.Access, nodes: Iterable[str], program: str) -> Mapping[str, str]:
+    """Install and start the recorder's service on all nodes; return the errors by node."""
+    return _run_on_nodes(access, nodes, _program("install_recorder", {"program": program, "unit_text": UNIT_TEXT}))
+
+
 def switch_off(access: ssh.Access, nodes: Iterable[str]) -> Mapping[str, str]:
-    """Remove the alert from the CIB, then the agent from all nodes; return the errors by node."""
+    """Remove the alert from the CIB, then the agent and the recorder from all nodes; return the errors by node."""
     _change_cib(REMOVE_ALERT)
     return _run_on_nodes(access, nodes, _program("remove_watch", {}))
 

@@ -1,13 +1,15 @@
 #!/bin/sh
 # Installs and removes automatic collection on a node.  installation.py calls `install_watch` or `remove_watch`, after
 # setting program (the path of ha-report), keep (the number of bundles), options (further ones for `gather`, quoted) and
-# alert (the text of alert.sh).
+# alert (the text of alert.sh).  For `install_recorder` it sets program and unit_text.
 
-: "${program=}" "${keep=}" "${options=}" "${alert=}"
+: "${program=}" "${keep=}" "${options=}" "${alert=}" "${unit_text=}"
 
 PATH=$PATH:/usr/sbin:/sbin
 home=/var/lib/ha-report
 sudoers=/etc/sudoers.d/ha-report
+unit=ha-report-recorder.service
+unit_file=/etc/systemd/system/$unit
 
 fail() {
     echo "$1" >&2
@@ -54,9 +56,36 @@ try_gathering() {
     (cd / && setsid su -s /bin/sh -c "$home/alert try" hacluster) </dev/null 2>&1
 }
 
+install_recorder() {
+    umask 022
+    [ -x "$program" ] || program=$(command -v ha-report) || fail 'ha-report is not installed'
+    "$program" watch record --help </dev/null >/dev/null 2>&1 || fail "$program has no recorder: it is too old"
+    [ -d /run/systemd/system ] || fail "there is no systemd; have your init system run this as root: $program watch record"
+    printf '%s\nExecStart="%s" watch record\n' "$unit_text" "$(printf %s "$program" | sed 's/%/%%/g')" >"$unit_file" || exit
+    # The name of MemoryMax before systemd 231; later versions warn of it.
+    [ "$(systemctl --version | sed -n '1s/^systemd \([0-9]*\).*/\1/p')" -ge 231 ] || echo MemoryLimit=64M >>"$unit_file"
+    refusal=$({ systemctl -q enable $unit && systemctl restart $unit; } </dev/null 2>&1) || fail "$refusal"
+    for _ in $(seq 40); do
+        sleep 1
+        systemctl -q is-active $unit || break
+        tail -q -n 1 "$home"/records/*.txt 2>/dev/null | tail -n 1 | grep -q -v 'Z stop ' && return
+    done
+    fail "it writes no records; check the free space in $home, and run: systemctl status $unit"
+}
+
+remove_recorder() {
+    if [ -e "$unit_file" ]; then
+        systemctl stop $unit
+        systemctl -q disable $unit
+        rm -f "$unit_file"
+        systemctl daemon-reload
+    fi </dev/null
+}
+
 remove_watch() {
     [ "$(id -u)" = 0 ] || fail 'only root may remove it'
     rm -f "$sudoers"
+    remove_recorder
     if read -r gathering <"$home/gathering"; then
         # The number may be another process's by now.
         case $(tr '\0' ' ' <"/proc/$gathering/cmdline") in *' watch gather '*) kill "$gathering"; sleep 2 ;; esac

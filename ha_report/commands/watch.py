@@ -13,7 +13,7 @@ import click
 
 from collectors import cluster_members
 from collectors.node.ssh import Access
-from collectors.watch import installation, one_bundle_per_incident, site_program
+from collectors.watch import installation, one_bundle_per_incident, recorder_service, site_program
 from ha_report.commands.collect import collect
 from ha_report.errors import PARTIAL, UserError
 
@@ -21,6 +21,7 @@ DEFAULT_BUNDLES_KEPT = 5
 SETTLE_S = 30  # wait for the consequences of a failure to be logged
 FAILURE_CHARACTERS = 300
 STATE_FILE, PID_FILE, BUNDLES_FOLDER = "incidents.json", "gathering", "bundles"
+RECORDS_FOLDER = "records"
 
 _vendor_traces = click.option(
     "--vendor-traces/--no-vendor-traces",
@@ -43,9 +44,11 @@ def watch() -> None:
               help="Keep the last N bundles on each node.")  # fmt: skip
 @click.option("--then", type=click.Path(path_type=Path, readable=False), metavar="PROGRAM",
               help="After each collection, run PROGRAM as root, with the output of show --format json on its input. It must be on all nodes, and it and its directories must be writable only by root.")  # fmt: skip
+@click.option("--record", is_flag=True,
+              help="Also install a small service on each node that records what slow operations wait for, and the node's load.")  # fmt: skip
 @_vendor_traces
 @_ssh_options
-def on(keep: int, then: Path | None, ssh_options: tuple[str, ...], *, vendor_traces: bool) -> None:
+def on(keep: int, then: Path | None, ssh_options: tuple[str, ...], *, record: bool, vendor_traces: bool) -> None:
     """Enable automatic collection on all nodes of the cluster.
 
     Installs an alert agent on each node over ssh, and adds it to the cluster's configuration. At the
@@ -65,12 +68,36 @@ def on(keep: int, then: Path | None, ssh_options: tuple[str, ...], *, vendor_tra
     click.echo(
         f"Automatic collection is on. After a failure, {', '.join(members)} will gather a bundle into {installation.HOME / BUNDLES_FOLDER}."
     )
+    if record:
+        _start_recorders(access, members)
+
+
+def _start_recorders(access: Access, members: tuple[str, ...]) -> None:
+    problems = installation.start_recorders(access, members, _ha_report_path())
+    if recording := [node for node in members if node not in problems]:
+        click.echo(f"The recorder is running on {', '.join(recording)}.")
+    for node, problem in problems.items():
+        click.echo(f"ha-report: {node}: the recorder is not running: {problem}", err=True)
+    if problems:
+        sys.exit(PARTIAL)
+
+
+@watch.command("record")
+def run_recorder() -> None:
+    """Run the recorder on this node, in the foreground.
+
+    This is for nodes without systemd. On others, watch on --record installs it as a service.
+    """
+    if os.geteuid():
+        raise UserError("This command needs root.\nRun it with sudo on a node of the cluster.")
+    command = recorder_service.recorder_command(installation.HOME / RECORDS_FOLDER)
+    os.execv(command[0], command)  # noqa: S606 - our own interpreter
 
 
 @watch.command()
 @_ssh_options
 def off(ssh_options: tuple[str, ...]) -> None:
-    """Disable automatic collection, and remove its files and bundles."""
+    """Disable automatic collection, and remove its files, the bundles, the recorder and its records."""
     access = Access(options=ssh_options)
     members = _members(access)
     problems = installation.switch_off(access, members)
@@ -86,12 +113,16 @@ def off(ssh_options: tuple[str, ...]) -> None:
 
 @watch.command("list")
 def list_bundles() -> None:
-    """List the bundles that this node gathered automatically, oldest first."""
+    """List the bundles that this node gathered automatically, oldest first.
+
+    Whether the recorder runs is printed to standard error.
+    """
     if not installation.HOME.is_dir():
         click.echo("Automatic collection is off. To enable it, run: ha-report watch on")
         return
     bundles = one_bundle_per_incident.bundles_in(installation.HOME / BUNDLES_FOLDER)
     click.echo("\n".join(map(str, bundles)) or "Nothing has failed since automatic collection was enabled.")
+    click.echo(recorder_service.recorder_state(installation.HOME / RECORDS_FOLDER), err=True)
 
 
 @watch.command(hidden=True)
