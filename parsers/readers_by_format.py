@@ -41,6 +41,7 @@ SYSTEM_READERS = {
     "system-denials": "system.security.denials",
     # These have no reader, and make no events, whatever their lines say.
     "system-vendor-traces": "",
+    "system-recorder": "",
     **dict.fromkeys(("system-bonds", SAR, "system-culprits", "system-jobs", "system-last-starts"), ""),
 }
 # Formats with samples of measures; see ha_report/cluster/model/metrics.py.

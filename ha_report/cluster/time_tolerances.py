@@ -233,3 +233,9 @@ SAR_REACH = 3 * 3600 * SECOND
 RECORDER_REACH = 20 * 60 * SECOND
 SAR_DAY = 25 * 3600 * SECOND  # a daily report ends with the first sample of the next day
 COARSE_INTERVAL = 30 * SECOND  # an average over so long can hide a stall that costs a node its membership
+
+# The recorder, and timeouts.
+
+RECORDER_TICKS = 6 * SECOND  # from a change to the line about it, and what a reset can lose
+TOP_USER_HOLDS = 30 * SECOND  # who used most of a node is noted only now and then
+JOB_HISTORY = 3600 * SECOND  # before a timeout, in which the runs of jobs are compared

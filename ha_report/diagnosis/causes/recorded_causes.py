@@ -1,0 +1,163 @@
+"""The causes that the recorder saw: what an operation waited for, and how a node fell silent."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LINK_DETECTION_TIME, RECORDER_TICKS, SAME_BOOT
+from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.evidence.waited.node_silence import NodeSilence, SilenceKind, boot_time_us, pause_of, silence_of
+from ha_report.evidence.waited.recorded_clues import activity, top_user, top_user_for
+from ha_report.evidence.waited.slow_runs import LastingWait, kind_of, wait_of_trouble
+from ha_report.evidence.waited.wait_words import awaited, halted_state, top_use, who
+from ha_report.history.absences import Onset
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.results.finding import Basis
+from ha_report.translation import Phrase
+from ha_report.troubles.from_lost_nodes import NodeTrouble
+from ha_report.troubles.model import Trouble, TroubleKind
+from ha_report.wording.phrases import format_time, listed
+
+
+def recorded_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause | None:
+    """Return the cause that the recorder's lines show; `result` is the one that the rule offers."""
+    if isinstance(trouble, NodeTrouble):
+        return _loss_cause(data, trouble, result)
+    wait = wait_of_trouble(data, trouble) if trouble.timed_out or trouble.kind is TroubleKind.FENCING else None
+    if wait is None:
+        return None
+    if thing := awaited(wait):
+        if trouble.timed_out:
+            return _wait_cause(data, trouble, wait, Phrase("it timed out waiting for {thing}", thing=thing))
+        clause = Phrase("{who} waited for {thing}", who=wait.look.heading.word("agent"), thing=thing)
+        return _wait_cause(data, trouble, wait, clause)._replace(basis=Basis.STATED, confidence=LIKELY)
+    if not trouble.timed_out or not (wait.kind or wait.look.heading.word("unit")):
+        return None
+    clause = Phrase("it timed out, as {activity}", activity=activity(wait))
+    sources = tuple(line.source for line in wait.lines)
+    return Cause(CauseKind.WAIT, Basis.NONE, CAUSE_UNKNOWN, clause, sources=sources)
+
+
+def _wait_cause(data: ClusterData, trouble: Trouble, wait: LastingWait, clause: str) -> Cause:
+    lines = wait.lines
+    if kind_of(wait.chain[-1]) in ("cpu", "memory") and (top := top_user_for(data, trouble.node, wait)):
+        clause, lines = Phrase.joined([clause, top_use(top)], "; "), [*lines, top]
+    return Cause(
+        kind=CauseKind.WAIT,
+        basis=Basis.CONFIRMED,
+        confidence=CERTAIN if wait.seen > 1 else LIKELY,
+        clause=clause,
+        culprit=min(wait.objects) or wait.kind,
+        node=trouble.node,
+        sources=tuple(line.source for line in lines),
+        fix=(_step(wait, trouble.node),),
+        key=(wait.kind, *sorted(wait.objects)),
+    )
+
+
+def _step(wait: LastingWait, node: str | None) -> str:
+    """Return what to do about the end of a chain.  The wait may be long over, so no step checks the present state."""
+    last = wait.chain[-1]
+    kind, blocker = kind_of(last), wait.look.blocker_of(last)
+    name = last.word("object")
+    when = {"node": node, "time": format_time(last.time_us)}
+    if kind in ("stopped", "frozen"):
+        return Phrase(
+            "Find out who had suspended {who} on {node} at {time}. Use maintenance mode for such work.", who=who(last), **when
+        )
+    if kind == "lock" and blocker:
+        return Phrase("Have {who} hold the lock for less time, or let the operation do without it.", who=who(blocker))
+    if kind == "dns":
+        return Phrase(
+            "Find out why the name servers did not answer {node} at {time}. So that the cluster does not depend on them, put the names that it uses into /etc/hosts.",
+            **when,
+        )
+    if kind in ("connect", "peer"):
+        return Phrase("Find out why {address} did not answer {node} at {time}: the server, or the network to it.", address=name, **when)
+    if kind == "queue" and blocker:
+        return Phrase("Find out what kept {who} busy on {node} at {time}, and whether it has enough workers.", who=who(blocker), **when)
+    if kind.endswith("-limit") or last.word("io_limit"):
+        return Phrase("Raise the limit of {group} on {node}, or move other work out of it.", group=last.word("io_limit") or name, node=node)
+    if kind in ("cpu", "memory"):
+        return _limit_load_step(node)
+    if kind == "frozen-mount":
+        return Phrase("Find out which snapshot or backup had frozen {path} on {node} at {time}.", path=name, **when)
+    subject = name if name.startswith("/") and not blocker else who(blocker or last)
+    return Phrase("Find out what held up {subject} on {node} at {time}.", subject=subject, **when)
+
+
+def _limit_load_step(node: str | None) -> str:
+    return Phrase("Limit that load on {node}, or give the node more capacity.", node=node)
+
+
+def _loss_cause(data: ClusterData, trouble: NodeTrouble, result: Cause) -> Cause | None:
+    episode, silence = trouble.episode, silence_of(data, trouble)
+    if silence is None or result.basis.names_cause or (trouble.boot_end and (trouble.boot_end.panic or trouble.boot_end.sbd_problems)):
+        return None
+    if episode and episode.onset not in (Onset.LOST, Onset.ABRUPT, Onset.CUT_OFF):
+        return None
+    cause = Cause(CauseKind.WAIT, Basis.STATED, CERTAIN, "", sources=tuple(line.source for line in silence.lines))
+    if silence.shortage:
+        return _starvation(data, trouble, silence, cause)
+    if silence.kind is SilenceKind.STOOD_STILL:
+        seconds = silence.lines[0].number("lateness")
+        steps = stall_steps(data, trouble.node, seconds, silence.lines[0].time_us)
+        return cause._replace(clause=Phrase("the whole node stood still for {seconds} s", seconds=int(seconds)), fix=tuple(steps))
+    if silence.kind is SilenceKind.COROSYNC_HELD:
+        return _held_corosync(data, trouble, cause._replace(clause=silence.observation, basis=Basis.NONE, confidence=CAUSE_UNKNOWN))
+    if silence.kind is SilenceKind.STOPPED:
+        return _sudden_stop(trouble, silence, cause)
+    reporters = sorted({event.writer for event in episode.departure.reports if event.writer}) if episode else []
+    if any(pause_of(data, node, trouble.time_us - LINK_DETECTION_TIME, trouble.time_us) for node in reporters):
+        return None
+    clause = Phrase("it kept running, but was cut off from the cluster")
+    return cause._replace(clause=clause, confidence=LIKELY, fix=tuple(_network_steps(data, trouble, reporters)))
+
+
+def _network_steps(data: ClusterData, trouble: NodeTrouble, reporters: list[str]) -> Iterator[str]:
+    yield Phrase(
+        "Find out what happened to the network between {nodes} just before {time}: switches, routes and firewalls.",
+        nodes=listed([trouble.node, *reporters]),
+        time=format_time(trouble.time_us),
+    )
+    yield from second_link_advice(data)
+
+
+def _starvation(data: ClusterData, trouble: NodeTrouble, silence: NodeSilence, cause: Cause) -> Cause:
+    """Return a shortage as how the machine went down: it says more than corosync's own report of the pause."""
+    if silence.shortage == "cpu":
+        clause = Phrase("it was starved of processor time")
+    elif silence.shortage == "io":
+        clause = Phrase("it was starved of disk I/O")
+    else:
+        clause = Phrase("it was starved of memory")
+    sources = cause.sources
+    if top := top_user(data, trouble.node, silence.shortage or "", silence.lines[0].time_us + RECORDER_TICKS):
+        clause, sources = Phrase.joined([clause, top_use(top)], "; "), (*sources, top.source)
+    fix = (_limit_load_step(trouble.node),)
+    return Cause(CauseKind.MACHINE, Basis.CONFIRMED, LIKELY, clause, sources=sources, fix=fix, culprit=silence.shortage)
+
+
+def _held_corosync(data: ClusterData, trouble: NodeTrouble, unexplained: Cause) -> Cause:
+    wait = wait_of_trouble(data, trouble)
+    if wait is None or (thing := awaited(wait)) is None:
+        return unexplained
+    clause = Phrase("{who} waited for {thing}", who="corosync", thing=thing)
+    if wait.kind in ("stopped", "frozen"):
+        clause = Phrase("{who} was {state}", who="corosync", state=halted_state(wait.look, wait.chain[0]))
+    return _wait_cause(data, trouble, wait, Phrase("it kept running, but {why}", why=clause))._replace(kind=CauseKind.MACHINE)
+
+
+def _sudden_stop(trouble: NodeTrouble, silence: NodeSilence, cause: Cause) -> Cause | None:
+    """Return how a node ended.  From within, a pause that lasts until the fencing looks the same as a loss of power."""
+    last, start = silence.lines
+    logged_us = trouble.boot_end.boot.last_us if trouble.boot_end else None
+    if logged_us and last.time_us + RECORDER_TICKS < logged_us < boot_time_us(start):
+        return None  # only the recorder, or its disk, had stopped
+    fenced = trouble.episode.fenced if trouble.episode else None
+    own_boot_until_us = min(fenced.begin_us - CLOCK_SKEW, trouble.time_us) if fenced else last.time_us + SAME_BOOT
+    if boot_time_us(start) < own_boot_until_us:
+        clause = Phrase("it ended abruptly and booted again, as after a crash or a reset")
+    else:
+        clause = Phrase("the whole node suddenly stood still or lost power")
+    return cause._replace(basis=Basis.NONE, confidence=CAUSE_UNKNOWN, clause=clause)

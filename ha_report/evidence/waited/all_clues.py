@@ -1,0 +1,19 @@
+"""Joins the recorder's clues and those of the logs."""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.evidence.waited.logged_clues import interrupted_work_clues, long_job_clues
+from ha_report.evidence.waited.recorded_clues import recorded_clues
+from ha_report.evidence.waited.slow_runs import wait_of_trouble
+from ha_report.evidence.waited.wait_words import awaited
+from ha_report.results.trouble_evidence import Clue
+from ha_report.troubles.model import TimeRange, Trouble
+
+
+def waited_clues(data: ClusterData, trouble: Trouble, timed_out_run: TimeRange | None) -> tuple[Clue, ...]:
+    """Return the clues by rank.  Those of the logs are minor where the recorder names what was waited for."""
+    clues = list(recorded_clues(data, trouble))
+    if timed_out_run:
+        wait = wait_of_trouble(data, trouble)
+        logged = (*long_job_clues(data, trouble, timed_out_run), *interrupted_work_clues(data, trouble, timed_out_run))
+        clues += [clue._replace(is_minor=bool(wait and awaited(wait))) for clue in logged]
+    return tuple(clue._replace(rank=rank) for rank, clue in enumerate(clues))
