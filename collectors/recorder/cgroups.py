@@ -6,7 +6,10 @@ from typing import NamedTuple
 from collectors.recorder.kernel_files import counter, read
 from collectors.recorder.mounts import Mount
 
-_IO_LIMITS = ("io.max", *(f"blkio.throttle.{way}_{unit}_device" for way in ("read", "write") for unit in ("bps", "iops")))
+_IO_LIMITS = (
+    "io.max",
+    *(f"blkio.throttle.{way}_{unit}_device" for way in ("read", "write") for unit in ("bps", "iops")),
+)
 
 
 class Group(NamedTuple):
@@ -52,7 +55,9 @@ def limit_hits(membership: str, mounts: Sequence[Mount]) -> dict[tuple[str, Grou
 def io_limited_group(membership: str, mounts: Sequence[Mount]) -> str:
     """Return the group that limits the I/O of a process, if any.  No counter says whether the limit is reached."""
     groups = groups_of(membership, "blkio", mounts)
-    return next((group.name for group in groups if any(read(f"{group.folder}/{name}").strip() for name in _IO_LIMITS)), "")
+    return next(
+        (group.name for group in groups if any(read(f"{group.folder}/{name}").strip() for name in _IO_LIMITS)), ""
+    )
 
 
 def is_frozen(membership: str, mounts: Sequence[Mount]) -> bool:

@@ -39,7 +39,9 @@ def process_lines(time_s: float, roots: Sequence[int], finder: WaitFinder) -> It
             children = [(child, "child", pid, steps) for child in processes.children_of(pid)[-_MAX_CHILDREN:]]
             if steps == 0:
                 pending.extendleft(reversed(children))
-                pending += [(client, "client", pid, _MAX_STEPS) for client in wait.clients if client not in wait.blockers]
+                pending += [
+                    (client, "client", pid, _MAX_STEPS) for client in wait.clients if client not in wait.blockers
+                ]
             elif steps < _MAX_STEPS:
                 pending += children
             if wait.blockers and steps < _MAX_STEPS:

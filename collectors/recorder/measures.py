@@ -11,8 +11,19 @@ from collectors.recorder.look import identity
 from collectors.recorder.processes import Process, process_of, uptime_s
 from ha_report.files.recorder_format import Fields, record_line
 
-_PRESSED = {"cpu_pressure": 50, "io_pressure": 30, "memory_pressure": 10, "cpu_busy": 95, "iowait": 30, "swap_out": 100, "lateness": 1}
-_SEARCH_SHARE, _SAVED_CPU_S = 0.0007, 0.15  # of a core for the search of top users, and how much of that can be saved up
+_PRESSED = {
+    "cpu_pressure": 50,
+    "io_pressure": 30,
+    "memory_pressure": 10,
+    "cpu_busy": 95,
+    "iowait": 30,
+    "swap_out": 100,
+    "lateness": 1,
+}
+_SEARCH_SHARE, _SAVED_CPU_S = (
+    0.0007,
+    0.15,
+)  # of a core for the search of top users, and how much of that can be saved up
 _SEARCH_PAUSE_S, _MEASURE_S, _MAX_CANDIDATES = 5, 0.5, 200
 
 
@@ -44,7 +55,11 @@ def read_counters(proc: str = "/proc") -> Counters:
         stalled_us={name: int(line.rpartition("=")[2]) for name, line in pressures.items() if line},
         cpu_ticks=[int(word) for word in read(f"{proc}/stat", 256).split()[1:9]],
         swapped_pages={"swap_in": counter(paging, "pswpin "), "swap_out": counter(paging, "pswpout ")},
-        disks={row[2]: _Disk(int(row[3]) + int(row[7]), int(row[6]) + int(row[10]), int(row[11])) for row in disks if row[12:]},
+        disks={
+            row[2]: _Disk(int(row[3]) + int(row[7]), int(row[6]) + int(row[10]), int(row[11]))
+            for row in disks
+            if row[12:]
+        },
         link_errors={row[0]: int(row[3]) + int(row[11]) for row in links if row[12:]},
     )
 
@@ -62,7 +77,9 @@ def measures_between(old: Counters, new: Counters) -> Fields:
     fields |= {name: max(0, pages - old.swapped_pages[name]) / span_s for name, pages in new.swapped_pages.items()}
     waits = ((_wait_ms(old.disks.get(name, disk), disk, span_s), name) for name, disk in new.disks.items())
     wait_ms, disk_name = max(waits, default=(0, ""))
-    errors, link = max(((count - old.link_errors.get(name, count), name) for name, count in new.link_errors.items()), default=(0, ""))
+    errors, link = max(
+        ((count - old.link_errors.get(name, count), name) for name, count in new.link_errors.items()), default=(0, "")
+    )
     fields |= {"disk_wait": wait_ms, "disk": disk_name if wait_ms else None}
     return fields | {"link_errors": max(0, errors) / span_s, "link": link if errors > 0 else None}
 
@@ -98,7 +115,9 @@ class TopUsers:
 
 def _top_users() -> Iterator[Fields]:
     everyone = filter(None, map(process_of, numbers_in("/proc")))
-    candidates = heapq.nlargest(_MAX_CANDIDATES, everyone, key=lambda process: (process.state in "RD", process.memory_mb))
+    candidates = heapq.nlargest(
+        _MAX_CANDIDATES, everyone, key=lambda process: (process.state in "RD", process.memory_mb)
+    )
     before = [(fresh, _io_mb(fresh), uptime_s()) for process in candidates if (fresh := process_of(process.pid))]
     time.sleep(_MEASURE_S)
     uses: dict[str, dict[Process, float]] = defaultdict(dict)
@@ -110,7 +129,9 @@ def _top_users() -> Iterator[Fields]:
     for resource, amounts in uses.items():
         totals: dict[str, float] = defaultdict(float)
         for process, amount in amounts.items():  # the processes of one program often share their memory
-            totals[process.name] = max(totals[process.name], amount) if resource == "memory" else totals[process.name] + amount
+            totals[process.name] = (
+                max(totals[process.name], amount) if resource == "memory" else totals[process.name] + amount
+            )
         top = max(amounts, key=lambda process: (totals[process.name], amounts[process]))
         if totals[top.name] >= 1:
             yield {"of": resource, "amount": round(totals[top.name]), "pid": top.pid, **identity(top)}

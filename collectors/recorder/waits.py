@@ -11,7 +11,15 @@ from collectors.recorder import cgroups
 from collectors.recorder.kernel_files import counter, link, read, rows
 from collectors.recorder.mounts import Mount, infer_mount, mount_of, mounts_of, types_of_channel
 from collectors.recorder.processes import (
-    Process, arguments_of, children_of, descriptors_of, oldest_first, process_of, scheduled_s, threads_of, users_of,
+    Process,
+    arguments_of,
+    children_of,
+    descriptors_of,
+    oldest_first,
+    process_of,
+    scheduled_s,
+    threads_of,
+    users_of,
 )
 from collectors.recorder.sockets import Sockets
 from collectors.recorder.system_calls import Call, call_of
@@ -20,7 +28,9 @@ from ha_report.files.recorder_format import Fields
 _LOCK_CHANNEL = re.compile(r"locks_|flock|setlk|lock_file_wait")
 _MEMORY_CHANNEL = re.compile(r"mem_cgroup|over_high|reclaim|shrink_|swap")
 _FROZEN_MOUNT_CHANNEL = re.compile(r"sb_start_write|percpu_rwsem_wait")
-_STORAGE_CHANNEL = re.compile(r"io_sched|folio|page|buffer|bio|blk|dio|jbd2|xfs|xlog|ext4|btrfs|rq_qos|wb_wait|drbd|dm_|md_")
+_STORAGE_CHANNEL = re.compile(
+    r"io_sched|folio|page|buffer|bio|blk|dio|jbd2|xfs|xlog|ext4|btrfs|rq_qos|wb_wait|drbd|dm_|md_"
+)
 _MEASURE_S, _MAX_MEASURED = 0.25, 4
 _STARVED_SHARE = 0.1  # of a processor, for a process that is ready to run
 _MAX_OTHERS, _MAX_CONNECTIONS = 3, 32
@@ -190,7 +200,9 @@ def _storage_wait(pid: int, call: Call, file: str) -> Wait:
     if file.startswith("/"):
         mount = mount_of(file, mounts)
     else:
-        open_files = [name for name in (link(f"/proc/{pid}/cwd"), *descriptors_of(pid).values()) if name.startswith("/")]
+        open_files = [
+            name for name in (link(f"/proc/{pid}/cwd"), *descriptors_of(pid).values()) if name.startswith("/")
+        ]
         mount = infer_mount(call.channel, [_named_paths(pid), open_files], mounts)
     if mount is None:
         return Wait({"wait": "mount"})

@@ -188,6 +188,11 @@ class ClusterData:
         return min(times, default=self.window_us[0])
 
     @cached_property
+    def recorder_files(self) -> list[InputFile]:
+        """The inputs that the recorder wrote."""
+        return [entry for entry in self.inputs if entry.format == "system-recorder"]
+
+    @cached_property
     def cache(self) -> dict[object, object]:
         """The results of the functions that are `per_cluster`."""
         return {}

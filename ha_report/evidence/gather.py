@@ -11,6 +11,8 @@ from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import COMMAND, Change
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.model.core import InputFile
+from ha_report.cluster.operations.failed_and_healthy_periods import timed_out_run
+from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.evidence.clues import passage_clues, unusual_clues
 from ha_report.evidence.differs import differences_for
 from ha_report.evidence.done import done_before, is_activity
@@ -69,7 +71,10 @@ class LazyEvidence:
         texts = (*trouble.reasons, *(clue.text for clue in said))
         used = used_things(data, voice_of(data, trouble), texts, before)
         others = (message for message in before if not is_activity(message) and message.shape not in shapes)
-        done = done_before(data, trouble, period, used, before)
+        run = timed_out_run(data, trouble.failure)
+        # A job that began while the operation already hung was not done before it.
+        before_run = [message for message in before if run is None or message.time_us <= run.begin_us + ROUNDING]
+        done = done_before(data, trouble, period, used, before_run)
         evidence = TroubleEvidence(
             time=instant(trouble.time_us),
             has_logs=any(_covers(entry, trouble.time_us) for entry in data.inputs),
@@ -78,6 +83,10 @@ class LazyEvidence:
             done=done,
             differs=differences_for(data, trouble, period, used, done),
         )
+        if run or data.recorder_files:
+            from ha_report.evidence.waited.all_clues import waited_clues  # noqa: PLC0415 - most troubles have none
+
+            evidence = evidence._replace(waited=waited_clues(data, trouble, run))
         if data.metric_files:
             from ha_report.evidence.measures import measure_clues  # noqa: PLC0415 - many bundles have no measures
 

@@ -57,6 +57,13 @@ def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
     return TimeRange(begin_us, end_us)
 
 
+def timed_out_run(data: ClusterData, failure: Failure | None) -> TimeRange | None:
+    """Return when the first run of a failure began and reached its timeout; None if it did not, or has no time."""
+    if failure is None or not failure.timed_out or (period := period_of(data, failure)) is None:
+        return None
+    return period._replace(begin_us=max(period.begin_us, period.end_us - _timeout_us(data, failure)))
+
+
 def _timeout_us(data: ClusterData, failure: Failure) -> int:
     """Return an operation's timeout, from the configuration or its result line; syslog does not show when it began."""
     resource = resource_at(data, failure.resource, failure.time_us)

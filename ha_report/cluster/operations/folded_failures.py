@@ -148,6 +148,10 @@ def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
     lines = map(_with_printed_level, between(events_of(data, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
     near = [event for event in lines if not is_noise(event)]
     events = [event for event in near if _may_belong_to(event, failure)]
+    if failure.timed_out and is_result_logged(
+        data, failure
+    ):  # the agent was killed: later lines are the next operation's
+        events = [event for event in events if not _is_logged_by_agent_after(event, failure.time_us)]
     events += _lines_on_same_path(near, events, failure)
     has_attributed_error = any(event.operation is not None and event.kind == "agent-error" for event in events)
     attributed = [event for event in events if event.operation is not None] if has_attributed_error else []
@@ -157,6 +161,11 @@ def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
         by_message.setdefault(agent_message(event), event)
     distinct = tuple(sorted(by_message.values(), key=lambda event: (event.file, event.line)))
     return distinct or _pasted_agent_lines(data, failure)
+
+
+def _is_logged_by_agent_after(event: Event, time_us: int) -> bool:
+    end_us = time_us if time_us % SECOND else time_us + SECOND - 1
+    return event.kind in ("agent-error", "agent-warning") and (event.time_us or 0) > end_us
 
 
 def _pasted_agent_lines(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
@@ -170,6 +179,7 @@ def _pasted_agent_lines(data: ClusterData, failure: Failure) -> tuple[Event, ...
             *between(events, failed_us - OUTPUT_BEFORE_TIMEOUT, failed_us + OUTPUT_AFTER_RESULT),
             *between(events, END_OF_TIME, END_OF_TIME),
         ]
+        events = [event for event in events if not (failure.timed_out and _is_logged_by_agent_after(event, failed_us))]
     matching = tuple(event for event in events if _may_belong_to(event, failure))
     return matching or _output_under_other_name(data, failure)
 

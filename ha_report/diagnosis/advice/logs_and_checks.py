@@ -78,9 +78,12 @@ def _is_monitor_read_only(data: ClusterData, resource: str) -> bool:
     )
 
 
-def diagnostic_steps(data: ClusterData, resource: str, node: str | None, time_us: int | None) -> Iterator[str]:
+def diagnostic_steps(
+    data: ClusterData, resource: str, node: str | None, time_us: int | None, *, with_checks: bool = True
+) -> Iterator[str]:
     """Yield the steps to get more detail on a failed operation than the files contain."""
-    if checks := check(data, resource):
+    checks = check(data, resource) if with_checks else ()
+    if checks:
         yield Phrase("Run the agent's own checks on {node}:", node=node or Phrase("the node"))
         yield from (command.on(node) for command in checks)
     is_log_available = has_log(data, node, time_us)
@@ -104,6 +107,12 @@ def diagnostic_steps(data: ClusterData, resource: str, node: str | None, time_us
             node=node,
             at=Phrase(" at {time}", time=format_time(time_us)) if time_us is not None else "",
         )
+
+
+def recorder_steps(data: ClusterData) -> Iterator[str]:
+    """Yield the advice to switch the recorder on, where it is off and the cluster is new enough for `watch`."""
+    if not data.recorder_files and has_pacemaker(data, 1, 1, 15):
+        yield Phrase('To find the cause next time, switch on the recorder with "ha-report watch on --record".')
 
 
 def has_log(data: ClusterData, node: str | None, time_us: int | None, *names: str) -> bool:

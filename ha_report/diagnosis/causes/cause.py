@@ -74,6 +74,7 @@ class CauseKind(Enum):
     SITE_ROW = "site's row"
     STATE = "state"  # what a rule reads from the cluster's own state, settings or records, whatever a service says
     PROBE = "probe"  # an object that is broken on the node
+    WAIT = "wait"  # what the recorder saw a slow operation or a silent node do
     INSTANCE = "instance"  # what ended or stalled an instance of SAP or of a database
     ROW = "row"  # a known message
     CANDIDATE = "candidate"  # a cause that a row lists, and that is open or ruled out

@@ -24,11 +24,13 @@ PRECEDENCE = (
     (CauseKind.STATE, Basis.CONFIRMED),
     (CauseKind.STATE, Basis.STATED),
     (CauseKind.PROBE, Basis.CONFIRMED),
+    (CauseKind.WAIT, Basis.CONFIRMED),
     (CauseKind.INSTANCE, Basis.STATED),
     (CauseKind.ROW, Basis.CONFIRMED),
     (CauseKind.ROW, Basis.STATED),
     (CauseKind.RULE, Basis.CONFIRMED),
     (CauseKind.RULE, Basis.STATED, CERTAIN),
+    (CauseKind.WAIT, Basis.STATED),
     (CauseKind.STATE, Basis.STATED, POSSIBLE),
     (CauseKind.STATE, Basis.NONE),
     (CauseKind.JOB, Basis.NONE),  # offered only if the service gives no reason
@@ -38,6 +40,7 @@ PRECEDENCE = (
     (CauseKind.EARLIER, Basis.STATED),
     (CauseKind.EARLIER, Basis.QUOTED),
     (CauseKind.INSTANCE, Basis.NONE),
+    (CauseKind.WAIT, Basis.NONE),
     (CauseKind.ENDING, Basis.NONE),
     (CauseKind.ROW, Basis.NONE),
     (CauseKind.RULE, Basis.STATED),
@@ -105,6 +108,10 @@ def _offers(
         _quotation(ending, said.headline),
         _earlier_cause(data, trouble, result),
     ]
+    if data.recorder_files:
+        from ha_report.diagnosis.causes.recorded_causes import recorded_cause  # noqa: PLC0415 - few nodes record
+
+        offers.insert(0, recorded_cause(data, trouble, result))
     if not has_reason:
         offers.append(preceding_job_cause(data, trouble))
     return tuple(filter(None, offers)), row, said

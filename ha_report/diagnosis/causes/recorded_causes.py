@@ -63,7 +63,9 @@ def _step(wait: LastingWait, node: str | None) -> str:
     when = {"node": node, "time": format_time(last.time_us)}
     if kind in ("stopped", "frozen"):
         return Phrase(
-            "Find out who had suspended {who} on {node} at {time}. Use maintenance mode for such work.", who=who(last), **when
+            "Find out who had suspended {who} on {node} at {time}. Use maintenance mode for such work.",
+            who=who(last),
+            **when,
         )
     if kind == "lock" and blocker:
         return Phrase("Have {who} hold the lock for less time, or let the operation do without it.", who=who(blocker))
@@ -73,11 +75,23 @@ def _step(wait: LastingWait, node: str | None) -> str:
             **when,
         )
     if kind in ("connect", "peer"):
-        return Phrase("Find out why {address} did not answer {node} at {time}: the server, or the network to it.", address=name, **when)
+        return Phrase(
+            "Find out why {address} did not answer {node} at {time}: the server, or the network to it.",
+            address=name,
+            **when,
+        )
     if kind == "queue" and blocker:
-        return Phrase("Find out what kept {who} busy on {node} at {time}, and whether it has enough workers.", who=who(blocker), **when)
+        return Phrase(
+            "Find out what kept {who} busy on {node} at {time}, and whether it has enough workers.",
+            who=who(blocker),
+            **when,
+        )
     if kind.endswith("-limit") or last.word("io_limit"):
-        return Phrase("Raise the limit of {group} on {node}, or move other work out of it.", group=last.word("io_limit") or name, node=node)
+        return Phrase(
+            "Raise the limit of {group} on {node}, or move other work out of it.",
+            group=last.word("io_limit") or name,
+            node=node,
+        )
     if kind in ("cpu", "memory"):
         return _limit_load_step(node)
     if kind == "frozen-mount":
@@ -92,7 +106,11 @@ def _limit_load_step(node: str | None) -> str:
 
 def _loss_cause(data: ClusterData, trouble: NodeTrouble, result: Cause) -> Cause | None:
     episode, silence = trouble.episode, silence_of(data, trouble)
-    if silence is None or result.basis.names_cause or (trouble.boot_end and (trouble.boot_end.panic or trouble.boot_end.sbd_problems)):
+    if (
+        silence is None
+        or result.basis.names_cause
+        or (trouble.boot_end and (trouble.boot_end.panic or trouble.boot_end.sbd_problems))
+    ):
         return None
     if episode and episode.onset not in (Onset.LOST, Onset.ABRUPT, Onset.CUT_OFF):
         return None
@@ -102,9 +120,13 @@ def _loss_cause(data: ClusterData, trouble: NodeTrouble, result: Cause) -> Cause
     if silence.kind is SilenceKind.STOOD_STILL:
         seconds = silence.lines[0].number("lateness")
         steps = stall_steps(data, trouble.node, seconds, silence.lines[0].time_us)
-        return cause._replace(clause=Phrase("the whole node stood still for {seconds} s", seconds=int(seconds)), fix=tuple(steps))
+        return cause._replace(
+            clause=Phrase("the whole node stood still for {seconds} s", seconds=int(seconds)), fix=tuple(steps)
+        )
     if silence.kind is SilenceKind.COROSYNC_HELD:
-        return _held_corosync(data, trouble, cause._replace(clause=silence.observation, basis=Basis.NONE, confidence=CAUSE_UNKNOWN))
+        return _held_corosync(
+            data, trouble, cause._replace(clause=silence.observation, basis=Basis.NONE, confidence=CAUSE_UNKNOWN)
+        )
     if silence.kind is SilenceKind.STOPPED:
         return _sudden_stop(trouble, silence, cause)
     reporters = sorted({event.writer for event in episode.departure.reports if event.writer}) if episode else []
@@ -145,7 +167,9 @@ def _held_corosync(data: ClusterData, trouble: NodeTrouble, unexplained: Cause) 
     clause = Phrase("{who} waited for {thing}", who="corosync", thing=thing)
     if wait.kind in ("stopped", "frozen"):
         clause = Phrase("{who} was {state}", who="corosync", state=halted_state(wait.look, wait.chain[0]))
-    return _wait_cause(data, trouble, wait, Phrase("it kept running, but {why}", why=clause))._replace(kind=CauseKind.MACHINE)
+    return _wait_cause(data, trouble, wait, Phrase("it kept running, but {why}", why=clause))._replace(
+        kind=CauseKind.MACHINE
+    )
 
 
 def _sudden_stop(trouble: NodeTrouble, silence: NodeSilence, cause: Cause) -> Cause | None:

@@ -80,7 +80,7 @@ def trigger_of(data: ClusterData, decision: Decision) -> Trigger | None:
     trouble, cause = decision.trouble, decision.cause
     if (
         trouble.node is None
-        or cause.kind in (CauseKind.JOB, CauseKind.INSTANCE, CauseKind.STATE)
+        or cause.kind in (CauseKind.JOB, CauseKind.INSTANCE, CauseKind.STATE, CauseKind.WAIT)
         or trouble.failure not in _searched_failures(data)
     ):
         return None

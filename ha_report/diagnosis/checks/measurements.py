@@ -7,16 +7,21 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from importlib.util import find_spec
+from statistics import median
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import stack_facts
 from ha_report.cluster.event_lookups import between, distinct_events, events_of
-from ha_report.cluster.model.core import Event, Source, base_name
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
 from ha_report.cluster.nodes.signs_of_life import pause_ms
 from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
 from ha_report.diagnosis.checks.cluster import devices, format_seconds, primitives, timeout_ms, token_ms
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, UnmetCondition, Verdicts, Violation, Words, check
+from ha_report.evidence.waited.slow_runs import SlowRun, lasting_wait, slow_runs
+from ha_report.evidence.waited.wait_words import awaited
+from ha_report.files.recorder_format import TICK_S
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import whole_number
@@ -47,6 +52,7 @@ class _Run(NamedTuple):
     duration_ms: float
     interval_ms: int | None
     source: Source
+    has_succeeded: bool = False
 
 
 def has_pandas() -> bool:
@@ -56,7 +62,7 @@ def has_pandas() -> bool:
 
 @per_cluster
 def durations_of(data: ClusterData) -> pd.DataFrame:
-    """Return a row for each operation of a configured resource whose duration a log or the CIB has.
+    """Return a row for each operation of a configured resource whose duration a log, the CIB or the recorder has.
 
     The columns: time, node, resource, operation, seconds, limit_s (its timeout now), file, line, share (of the limit).
     """
@@ -65,11 +71,62 @@ def durations_of(data: ClusterData) -> pd.DataFrame:
     for run in (*_logged_runs(data), *_runs_in_cib(data)):
         if run.resource in configured and run.operation in _OPERATIONS:
             runs.setdefault((run.node, run.resource, run.operation, run.call, run.duration_ms // 1000), run)
+    logged = {key[:3] for key in runs}
+    for run, _ in _recorded_runs(data):
+        if run.operation == "monitor" or run[1:4] not in logged:  # Pacemaker logs no run of a monitor but the first
+            runs[run.source] = run
     rows = (
         (*run[:4], run.duration_ms / 1000, timeout_ms(data, configured[run.resource], run.operation, run.interval_ms) / 1000, *run.source)
         for run in runs.values()
     )  # fmt: skip
     return _table(rows, "resource", "operation")
+
+
+def is_usually_near_limit(data: ClusterData, resource: str, operation: str, limit_ms: int) -> bool:
+    """Say whether the good runs of an operation take most of a timeout."""
+    return _usual_durations_ms(data).get((resource, operation), -1) >= NEAR_LIMIT_SHARE * limit_ms
+
+
+@per_cluster
+def _usual_durations_ms(data: ClusterData) -> dict[tuple[str, str], float]:
+    good = (run for run in (*_logged_runs(data), *_runs_in_cib(data)) if run.has_succeeded)
+    groups = grouped(good, lambda run: (run.resource, run.operation))
+    return {key: median(run.duration_ms for run in runs) for key, runs in groups.items()}
+
+
+@per_cluster
+def _recorded_runs(data: ClusterData) -> list[tuple[_Run, SlowRun]]:
+    """Return the slow runs that the recorder saw.  Each ended within a tick before the line that says so."""
+    runs = []
+    resources = list(primitives(data))
+    for node in dict.fromkeys(file.node for file in data.recorder_files):
+        for slow in slow_runs(data, node):
+            line = slow.heading
+            name = next((resource.id for resource in resources if slow.is_of(resource.id, resource.agent)), None)
+            seconds = max(line.number("age") - TICK_S, slow.looks[-1].heading.number("age"))
+            if name and slow.operation in _OPERATIONS:
+                interval_ms = round(line.number("interval") * 1000)
+                runs.append(
+                    (
+                        _Run(line.time_us, node, name, slow.operation, None, seconds * 1000, interval_ms, line.source),
+                        slow,
+                    )
+                )
+    return runs
+
+
+def _recorded_wait(data: ClusterData, row: pd.Series) -> tuple[str | None, list[Source]]:
+    """Return what the run in a row of durations waited for, and the lines that show it."""
+    for run, slow in _recorded_runs(data):
+        begin_us, end_us = slow.span
+        is_same = run[1:4] == (row["node"], row["resource"], row["operation"])
+        if (
+            is_same
+            and begin_us - 2 * TICK_S * SECOND <= row["time"].value // 1000 <= end_us
+            and (wait := lasting_wait(slow.looks))
+        ):
+            return awaited(wait), [line.source for line in wait.lines]
+    return None, []
 
 
 def _logged_runs(data: ClusterData) -> Iterator[_Run]:
@@ -94,6 +151,7 @@ def _logged_runs(data: ClusterData) -> Iterator[_Run]:
                 duration_ms=duration_ms,
                 interval_ms=None,
                 source=source,
+                has_succeeded=event.rc == OcfRc.OK,
             )
 
 
@@ -128,6 +186,7 @@ def _runs_in_cib(data: ClusterData) -> Iterator[_Run]:
                     duration_ms=duration_ms,
                     interval_ms=interval_ms,
                     source=source,
+                    has_succeeded=entry.attrib.get("rc-code") == "0",
                 )
 
 
@@ -214,10 +273,12 @@ def _check_durations(data: ClusterData) -> Verdicts:
         advised_s = round(2 * max(worst["seconds"], worst["limit_s"]))
         kind = "near" if worst["share"] < 1 else "over"
         interval_s = None if operation == "monitor" else 0
+        thing, wait_sources = _recorded_wait(data, worst)
         yield Violation(
-            kind,
-            sources,
-            set_timeout(data, name, operation, interval_s, advised_s),
+            "waited" if thing else kind,
+            [*wait_sources, *sources],
+            () if thing else set_timeout(data, name, operation, interval_s, advised_s),
+            thing=thing,
             resource=name,
             operation=operation,
             seconds=format_seconds(worst["seconds"] * 1000),

@@ -20,6 +20,8 @@ MAX_SHORT_SERIES = 5  # shorter series are investigated in full, since one messa
 def series_ends_by_failure(data: ClusterData) -> dict[Failure, tuple[Failure, Failure]]:
     """Map each failure in the middle of a long series to the first and the latest failure of that series."""
     timed = (failure for failure in failures(data) if failure.time_us is not None)
+    # Timeouts log the same whatever they waited for, which only the recorder tells.
+    timed = (failure for failure in timed if not (failure.timed_out and data.recorder_files))
     return {
         failure: (equal[0], equal[-1])
         for same_result in _long_series(

@@ -85,7 +85,7 @@ def completed(
         claim = claim._replace(depth=Depth.CAUSE)
         parts = tuple(part for part in parts if cause.longer_timeout_may_help or part.aspect is not Aspect.OPEN)
         verify = _verify_steps(data, draft, decision)
-    if cause.kind in (CauseKind.PROBE, CauseKind.MACHINE):
+    if cause.kind in (CauseKind.PROBE, CauseKind.MACHINE, CauseKind.WAIT):
         claim = claim._replace(faulty=cause.culprit)
     symptom = decision.row.symptom if decision.row and cause.kind is not CauseKind.MACHINE else None
     if symptom and not symptom.event:

@@ -236,7 +236,7 @@ def _have_same_cause(first: Decision, second: Decision) -> bool:
     A failure with an unknown message matches any failure with the same return code. A systemd unit always fails with
     the same code, so units are compared by their decisions.
     """
-    if CauseKind.INSTANCE in (first.cause.kind, second.cause.kind):
+    if {CauseKind.INSTANCE, CauseKind.WAIT} & {first.cause.kind, second.cause.kind}:
         return first.cause.key == second.cause.key
     is_unit = unit_name(first.trouble.agent) is not None and first.trouble.node != second.trouble.node
     proved = [side.cause.kind is CauseKind.PROBE and side.cause.confidence == CERTAIN for side in (first, second)]

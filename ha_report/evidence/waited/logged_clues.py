@@ -17,8 +17,9 @@ from ha_report.evidence.said import first_of_each_shape
 from ha_report.evidence.voice import voice_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.gathered_sections import gathered_sections
+from ha_report.logs.reader.jobs import finished_unit_in, unit_job_in
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.node_messages import node_messages
+from ha_report.logs.reader.node_messages import node_messages, system_messages
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
@@ -28,7 +29,6 @@ from ha_report.wording.phrases import format_time
 _JOB_LINE = lazy_compile(r"(?i:crond?)\[|systemd\[1\]: (?:[A-Za-z ]{0,16} )?[\w@.:-]+\.service")
 _CRON = lazy_compile(r"\(\S+\) CMD(?P<end>END)? \((?P<command>.+)\)")
 _SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+|^ *[\w./-]+(?= |$)")
-_UNIT = lazy_compile(r"(?P<verb>Starting |Started |Finished |Stopped |Failed to start |)(?P<unit>[\w@.:-]+\.service)(?P<end>: (?:Deactivated|Succeeded|Failed))?")
 _PID = lazy_compile(r"\[(\d{1,9})\]")
 _LOCK_FILE = lazy_compile(r"(?:\b|_)(?:lock|lck)\b")
 _FAR_LONGER = 3  # times the usual duration
@@ -47,19 +47,36 @@ def long_job_clues(data: ClusterData, trouble: Trouble, run: TimeRange) -> Itera
         return
     boots = [boot.time_us for boot in boots_by_node(data).get(trouble.node, ()) if boot.time_us < run.begin_us]
     period = TimeRange(max([run.begin_us - JOB_HISTORY, *boots]), run.end_us + STOP_FOLLOWS_MONITOR)
-    messages = node_messages(data, trouble.node, period, _is_job_line)
+    messages = system_messages(data, trouble.node, period, _is_job_line)
     managed = {unit_name(resource.agent) for resource in configured_resources(data)}
     jobs = [job for job in (*_cron_runs(messages), *_unit_runs(messages)) if job.name not in managed]
-    throughout = [job for job in jobs if job.start.time_us <= run.begin_us + ROUNDING and (job.end_us or run.end_us) >= run.end_us - ROUNDING]
+    throughout = [
+        job
+        for job in jobs
+        if job.start.time_us <= run.begin_us + ROUNDING and (job.end_us or run.end_us) >= run.end_us - ROUNDING
+    ]
     for job in throughout[-_MAX_CLUES:]:
-        others = [other.end_us - other.start.time_us for other in jobs if other.name == job.name and other.end_us and other is not job]
+        others = [
+            other.end_us - other.start.time_us
+            for other in jobs
+            if other.name == job.name and other.end_us and other is not job
+        ]
         if others and (job.end_us or run.end_us) - job.start.time_us < _FAR_LONGER * median(others):
             continue
-        clauses = [Phrase("{job} ran from {time} and throughout the {operation}", job=job.name, time=format_time(job.start.time_us), operation=trouble.operation)]
+        clauses = [
+            Phrase(
+                "{job} ran from {time} and throughout the {operation}",
+                job=job.name,
+                time=format_time(job.start.time_us),
+                operation=trouble.operation,
+            )
+        ]
         if others:
             clauses.append(Phrase("it usually ends within {seconds} s", seconds=int(median(others) // SECOND) + 1))
         proof = job.start.lines[:1]
-        needs = {need.word(0): need for need in system_of(data, trouble.node).needs if need.resource == trouble.resource}
+        needs = {
+            need.word(0): need for need in system_of(data, trouble.node).needs if need.resource == trouble.resource
+        }
         for line in gathered_sections(data, trouble.node, "culprits.txt").get(f"job {job.name}", ()):
             for path in (word for word in line.text.split() if word in needs and _LOCK_FILE.search(word)):
                 clauses.append(Phrase("both it and {resource} use {path}", resource=trouble.resource, path=path))
@@ -87,7 +104,9 @@ def _cron_runs(messages: Sequence[LogMessage]) -> Iterator[_JobRun]:
         if found["end"] or not scripts:
             continue
         name = posixpath.basename(next((script for script in scripts if "/" in script), scripts[0]).strip())
-        parents = [pid for pid, time_us in sessions.items() if pid < _pid(line) and abs(line.time_us - time_us) <= ROUNDING]
+        parents = [
+            pid for pid, time_us in sessions.items() if pid < _pid(line) and abs(line.time_us - time_us) <= ROUNDING
+        ]
         if parents:
             del sessions[min(parents)]
             yield _JobRun(name, line, closed.get(min(parents)))
@@ -99,23 +118,29 @@ def _cron_runs(messages: Sequence[LogMessage]) -> Iterator[_JobRun]:
 def _unit_runs(messages: Sequence[LogMessage]) -> Iterator[_JobRun]:
     starting: dict[str, LogMessage] = {}
     for message in messages:
-        found = _UNIT.match(message.text) if message.program == "systemd" else None
-        if found and found["verb"] == "Starting ":
-            starting[found["unit"]] = message
-        elif found and (found["verb"] or found["end"]) and found["unit"] in starting:
-            yield _JobRun(found["unit"], starting.pop(found["unit"]), message.time_us)
+        job, finished = unit_job_in(message), finished_unit_in(message)
+        if job and job.verb == "Starting":
+            starting[job.unit] = message
+        elif finished and finished in starting:
+            yield _JobRun(finished, starting.pop(finished), message.time_us)
     yield from (_JobRun(unit, message, None) for unit, message in starting.items())
 
 
 def interrupted_work_clues(data: ClusterData, trouble: Trouble, run: TimeRange) -> Iterator[Clue]:
     """Yield the errors of the service in the stop after a monitor, which often name the work that the stop cut short."""
     later = between(results_of(data, trouble.resource), run.end_us, run.end_us + STOP_FOLLOWS_MONITOR)
-    stopped_us = next((event.time_us for event in later if event.node == trouble.node and event.operation == "stop"), None)
+    stopped_us = next(
+        (event.time_us for event in later if event.node == trouble.node and event.operation == "stop"), None
+    )
     if trouble.operation != "monitor" or stopped_us is None:
         return
     voice = voice_of(data, trouble)
     logged = node_messages(data, trouble.node, TimeRange(run.end_us, stopped_us), voice.may_have_written)
-    own = [line for line in logged if line.time_us > run.end_us and voice.wrote(line) and not line.resource and line.program != "systemd"]
+    own = [
+        line
+        for line in logged
+        if line.time_us > run.end_us and voice.wrote(line) and not line.resource and line.program != "systemd"
+    ]
     last_words: dict[int, LogMessage] = {}  # of each process that complained: the error, or the detail that follows it
     for message in own:
         error = last_words.get(_pid(message))

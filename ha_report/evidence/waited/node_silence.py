@@ -45,31 +45,39 @@ def silence_of(data: ClusterData, trouble: Trouble) -> NodeSilence | None:
         return None
     node, noticed_us = trouble.node, trouble.time_us
     token = token_timeout_at(data, node, noticed_us)
-    token_us = round(token.ms * MILLISECOND) if token else 0
+    token_us = round(token.length_ms * MILLISECOND) if token else 0
     since_us = noticed_us - round(_DETECTION * token_us) - RECORDER_TICKS
     if pause := pause_of(data, node, since_us, noticed_us, token_us):
         return pause
-    before = records_between(data, node, since_us - LONGEST_TOKEN, noticed_us + RECORDER_TICKS, "sample", "start", "stop")
+    before = records_between(
+        data, node, since_us - LONGEST_TOKEN, noticed_us + RECORDER_TICKS, "sample", "start", "stop"
+    )
     samples = _until_restart(before, since_us)
     if not samples:
         return None
     recent = [sample for sample in samples if sample.time_us >= since_us]
     held = [sample for sample in recent if sample.word("corosync") in _COROSYNC_HELD]
     if len(held) > 1 and 2 * len(held) >= len(recent):
-        observation = Phrase("the node kept running, but corosync did not run from {time}", time=format_time(held[0].time_us))
+        observation = Phrase(
+            "the node kept running, but corosync did not run from {time}", time=format_time(held[0].time_us)
+        )
         return NodeSilence(SilenceKind.COROSYNC_HELD, observation, (held[0],))
     if trouble.episode and samples[-1].time_us >= noticed_us - token_us + CLOCK_SKEW:
         return _ran_on(data, node, recent)
     return _stop(data, node, samples[-1]) if recent or not token else None
 
 
-def pause_of(data: ClusterData, node: str | None, since_us: int, noticed_us: int, token_us: int = 0) -> NodeSilence | None:
+def pause_of(
+    data: ClusterData, node: str | None, since_us: int, noticed_us: int, token_us: int = 0
+) -> NodeSilence | None:
     """Return a delay of the recorder's tick in a period that is long enough to lose a node."""
     for sample in _late_samples(data, node):
         late_us = round(sample.number("lateness") * SECOND)
         if late_us + TICK_S * SECOND >= token_us and since_us <= sample.time_us <= noticed_us + late_us:
             observation = Phrase(
-                "the recorder could not run for {seconds} s, until {time}", seconds=late_us // SECOND, time=format_time(sample.time_us)
+                "the recorder could not run for {seconds} s, until {time}",
+                seconds=late_us // SECOND,
+                time=format_time(sample.time_us),
             )
             return NodeSilence(SilenceKind.STOOD_STILL, observation, (sample,), _shortage(sample))
     return None
@@ -117,12 +125,18 @@ def _shortage(sample: RecorderLine) -> str | None:
 def _ran_on(data: ClusterData, node: str, samples: Sequence[RecorderLine]) -> NodeSilence | None:
     """Return that all was well on a node.  The clock of a paused virtual machine can stand still too, and jump later."""
     first_us, last_us = samples[0].time_us, samples[-1].time_us
-    has_jumped = any(line.number("jump") for line in records_between(data, node, first_us, last_us + LONGEST_TOKEN, "sample"))
-    is_well = all(line.word("corosync") == "ran" and line.number("lateness") < 1 and not _shortage(line) for line in samples)
+    has_jumped = any(
+        line.number("jump") for line in records_between(data, node, first_us, last_us + LONGEST_TOKEN, "sample")
+    )
+    is_well = all(
+        line.word("corosync") == "ran" and line.number("lateness") < 1 and not _shortage(line) for line in samples
+    )
     if has_jumped or not is_well:
         return None
     observation = Phrase(
-        "the node and its corosync ran without a pause from {begin} to {end}", begin=format_time(first_us), end=format_time(last_us)
+        "the node and its corosync ran without a pause from {begin} to {end}",
+        begin=format_time(first_us),
+        end=format_time(last_us),
     )
     return NodeSilence(SilenceKind.RAN_ON, observation, (samples[-1],))
 

@@ -34,7 +34,9 @@ def wait_sentence(wait: LastingWait) -> str:
         clause = Phrase("{who} waited for {thing}", who=process.word("program"), thing=thing)
     else:
         clause = activity(wait)
-    return Phrase("{clause} (in {seen} of {looks} looks by the recorder)", clause=clause, seen=wait.seen, looks=wait.looks)
+    return Phrase(
+        "{clause} (in {seen} of {looks} looks by the recorder)", clause=clause, seen=wait.seen, looks=wait.looks
+    )
 
 
 def activity(wait: LastingWait) -> Phrase:
@@ -77,16 +79,24 @@ def _bystanders(data: ClusterData, wait: LastingWait) -> Iterator[Clue]:
     if server and wait.kind == "queue":
         programs = Counter(member.word("program") for member in look.family([server]))
         processes = ", ".join(f"{count} × {program}" for program, count in programs.items())
-        sentence = Phrase("the server's queue held {queue}; its processes included {processes}", queue=own.word("queue"), processes=processes)
+        sentence = Phrase(
+            "the server's queue held {queue}; its processes included {processes}",
+            queue=own.word("queue"),
+            processes=processes,
+        )
         yield _clue(data, sentence, server)
     if server and wait.kind == "server":
         for client in look.with_role("client"):
-            yield _clue(data, Phrase("{who} was also connected: {command}", who=who(client), command=client.command), client)
+            yield _clue(
+                data, Phrase("{who} was also connected: {command}", who=who(client), command=client.command), client
+            )
         if server.command:
             yield _clue(data, Phrase("the server's process was: {command}", command=server.command), server)
     for neighbour in look.with_role("neighbour"):
         if kind_of(neighbour) == "stopped":
-            yield _clue(data, Phrase("{who} was {state}", who=who(neighbour), state=halted_state(look, neighbour)), neighbour)
+            yield _clue(
+                data, Phrase("{who} was {state}", who=who(neighbour), state=halted_state(look, neighbour)), neighbour
+            )
 
 
 def _clue(data: ClusterData, sentence: str, *lines: RecorderLine) -> Clue:

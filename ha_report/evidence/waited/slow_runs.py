@@ -108,7 +108,12 @@ def slow_runs(data: ClusterData, node: str | None) -> list[SlowRun]:
             run.looks.append(look)
         elif line.kind == "ended" and line.word("id") in by_id:
             by_id[line.word("id")].heading = line
-        elif line.kind == "process" and look and look.heading.time_us == line.time_us and len(look.processes) < _MAX_PROCESSES:
+        elif (
+            line.kind == "process"
+            and look
+            and look.heading.time_us == line.time_us
+            and len(look.processes) < _MAX_PROCESSES
+        ):
             look.processes.append(line)
     return runs
 
@@ -128,7 +133,11 @@ def wait_of_trouble(data: ClusterData, trouble: Trouble) -> LastingWait | None:
     if trouble.kind is TroubleKind.LOST_NODE:
         runs = [run for run in runs if run.heading.word("by") == "corosync"]
     else:
-        runs = [run for run in runs if run.is_of(trouble.resource, trouble.agent) and run.operation in ("", trouble.operation)]
+        runs = [
+            run
+            for run in runs
+            if run.is_of(trouble.resource, trouble.agent) and run.operation in ("", trouble.operation)
+        ]
     waits = [lasting_wait([look for look in run.looks if look.heading.time_us <= time_us + ROUNDING]) for run in runs]
     found = {(wait.kind, wait.objects): wait for wait in waits if wait}
     return found.popitem()[1] if len(found) == 1 else None  # two devices can have one agent

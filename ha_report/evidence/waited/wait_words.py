@@ -89,7 +89,9 @@ def _storage(process: RecorderLine) -> str:
         return Phrase("the device {path}", path=name)
     if kind == "frozen-mount":
         return Phrase("the file system {path}, which was frozen", path=name)
-    return Phrase("the file system {path} ({type}, {source})", path=name, type=process.word("type"), source=process.word("source"))
+    return Phrase(
+        "the file system {path} ({type}, {source})", path=name, type=process.word("type"), source=process.word("source")
+    )
 
 
 def _kernel_resource(kind: str, name: str) -> str | None:

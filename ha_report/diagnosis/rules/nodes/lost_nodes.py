@@ -23,6 +23,7 @@ from ha_report.cluster.operations.folded_failures import failures, result_lines
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import journal, lost_node_steps, watch
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
+from ha_report.diagnosis.advice.logs_and_checks import recorder_steps
 from ha_report.diagnosis.causes.cause import WHO_STOPPED_IT, Cause, CauseKind
 from ha_report.diagnosis.causes.node_causes import suspect_of_loss
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
@@ -236,6 +237,7 @@ def _steps_to_reach_node(data: ClusterData, episode: Episode) -> Iterator[str]:
 def _steps_to_find_cause(data: ClusterData, episode: Episode) -> Iterator[str]:
     if episode.boot_end and episode.onset is Onset.ABRUPT:
         yield from unexplained_reset_steps(data, episode.boot_end)
+        yield from recorder_steps(data)
     elif _orderly_leave(data, episode):
         yield Phrase("Find out who or what stopped corosync on {node}:", node=episode.node)
         yield journal(data, episode.departure.time_us).on(episode.node)

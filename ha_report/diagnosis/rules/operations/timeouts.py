@@ -21,6 +21,7 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.operations.run_events import logged_for_run, timeout_events_of
 from ha_report.cluster.operations.stale_failures import stale_failures
 from ha_report.diagnosis.advice import diagnostic_steps, set_timeout, watch_operations
+from ha_report.diagnosis.advice.logs_and_checks import has_log, recorder_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.deciding_line import (
     has_given_up,
@@ -38,6 +39,7 @@ from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
+from ha_report.troubles.model import Trouble
 
 _LOAD = lazy_compile(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
 _EXEC_TIME = lazy_compile(r"exec(?:-time)?=(\d{1,12})ms|execution time (\d{1,12})ms")
@@ -92,13 +94,16 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         parts.append(Part(Aspect.OPEN, Phrase("The host was under load at that time."), load))
     parts += simultaneous_failure_parts(data, first)
     remedy: list[str] = []
+    needs_time = not is_hung and bool(progress or is_working or _was_merely_slow(data, first, limit))
     if not is_working:
-        remedy += diagnostic_steps(data, first.resource, first.node, first.time_us)
-    if not (is_hung or is_raised):
+        remedy += _search_steps(data, trouble)
+    if needs_time and not is_raised:
         remedy += timeout_steps
     remedy += cleanup_steps(data, failures)
+    if not (needs_time or has_given_up(data, trouble)):
+        remedy += recorder_steps(data)
     verify: tuple[str, ...] = ()
-    if not is_hung:
+    if needs_time:
         verify = (
             Phrase("Its run time (exec-time) must stay well below the timeout:"),
             watch_operations(data),
@@ -119,6 +124,25 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         verify=verify,
         references=("Pacemaker Explained: operation timeouts; the default is 20 s",),
     )
+
+
+def _search_steps(data: ClusterData, trouble: Trouble) -> Iterator[str]:
+    """Yield the steps to learn more.  Once the resource runs on that node again, a check would find nothing."""
+    if trouble.lasts:
+        yield from diagnostic_steps(data, trouble.resource, trouble.node, trouble.time_us)
+    elif not has_log(data, trouble.node, trouble.time_us):
+        yield from diagnostic_steps(data, trouble.resource, trouble.node, trouble.time_us, with_checks=False)
+
+
+def _was_merely_slow(data: ClusterData, failure: Failure, limit_ms: int | None) -> bool:
+    """Say whether an operation usually comes near its limit, or the recorder saw it at work."""
+    from ha_report.diagnosis.checks.measurements import is_usually_near_limit  # noqa: PLC0415 - loads the checks
+    from ha_report.evidence.waited.slow_runs import wait_of_trouble  # noqa: PLC0415 - only for timeouts
+
+    wait = wait_of_trouble(data, from_failures.trouble_of_failure(data, failure))
+    if wait and wait.kind == "busy":
+        return True
+    return limit_ms is not None and is_usually_near_limit(data, failure.resource, failure.operation, limit_ms)
 
 
 def _overload_lines(data: ClusterData, failures: list[Failure]) -> list[Evidence]:
