@@ -4,7 +4,7 @@ Links such as /proc/PID/fd/3 are read but never followed, as even `stat` hangs o
 that of a command line waits for a lock of its process.  Such a file is skipped by other threads until the read returns.
 """
 
-# ruff: noqa: PTH115, PTH123, PTH208 - pathlib triples the cost of a pass over all processes
+# ruff: noqa: PTH115, PTH123 - pathlib triples the cost of a pass over all processes
 
 import os
 import threading

@@ -1,6 +1,6 @@
 """Keeps the records in numbered files of a bounded total size.  A slow or full disk costs records, and delays no tick."""
 
-# ruff: noqa: PTH103, PTH108, PTH208 - the directory is held open, and its files are named relative to it
+# ruff: noqa: PTH103, PTH123, PTH208 - the directory is held open, and its files are named relative to it
 
 import fcntl
 import os

@@ -79,6 +79,9 @@ class WaitFinder:
             return _storage_wait(pid, call, file)
         if thread.state in "RD" or _MEMORY_CHANNEL.search(call.channel):
             return self._starvation(thread, call, membership) or self._kernel_wait(thread, call, file, membership)
+        return self._ordinary_wait(pid, call, file)
+
+    def _ordinary_wait(self, pid: int, call: Call, file: str) -> Wait | None:
         if call.kind == "sleep":
             return Wait({"wait": "sleep"})
         if re.search(r"pipe|fifo|wait_for_partner", call.channel):
@@ -194,7 +197,7 @@ def _pipe_wait(pid: int, file: str) -> Wait | None:
 
 
 def _storage_wait(pid: int, call: Call, file: str) -> Wait:
-    if file.startswith("/dev/") and not file.startswith("/dev/shm/"):
+    if re.match(r"/dev/(?!shm/)", file):
         return Wait({} if file == "/dev/fuse" else {"wait": "device", "object": file})
     mounts = mounts_of(pid)
     if file.startswith("/"):

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LINK_DETECTION_TIME, RECORDER_TICKS, SAME_BOOT
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
@@ -12,7 +13,7 @@ from ha_report.evidence.waited.slow_runs import LastingWait, kind_of, wait_of_tr
 from ha_report.evidence.waited.wait_words import awaited, halted_state, top_use, who
 from ha_report.history.absences import Onset
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Basis
+from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.from_lost_nodes import NodeTrouble
 from ha_report.troubles.model import Trouble, TroubleKind
@@ -42,6 +43,12 @@ def _wait_cause(data: ClusterData, trouble: Trouble, wait: LastingWait, clause: 
     lines = wait.lines
     if kind_of(wait.chain[-1]) in ("cpu", "memory") and (top := top_user_for(data, trouble.node, wait)):
         clause, lines = Phrase.joined([clause, top_use(top)], "; "), [*lines, top]
+    seen = Phrase(
+        "The recorder found {program} in this state in {seen} of {looks} snapshots.",
+        program=wait.chain[0].word("program"),
+        seen=wait.seen,
+        looks=wait.looks,
+    )
     return Cause(
         kind=CauseKind.WAIT,
         basis=Basis.CONFIRMED,
@@ -50,6 +57,7 @@ def _wait_cause(data: ClusterData, trouble: Trouble, wait: LastingWait, clause: 
         culprit=min(wait.objects) or wait.kind,
         node=trouble.node,
         sources=tuple(line.source for line in lines),
+        parts=(Part(Aspect.CAUSE, seen, quotes(data, [line.source for line in lines])),),
         fix=(_step(wait, trouble.node),),
         key=(wait.kind, *sorted(wait.objects)),
     )

@@ -34,9 +34,7 @@ def wait_sentence(wait: LastingWait) -> str:
         clause = Phrase("{who} waited for {thing}", who=process.word("program"), thing=thing)
     else:
         clause = activity(wait)
-    return Phrase(
-        "{clause} (in {seen} of {looks} looks by the recorder)", clause=clause, seen=wait.seen, looks=wait.looks
-    )
+    return Phrase("{clause} (in {seen} of {looks} recorded snapshots)", clause=clause, seen=wait.seen, looks=wait.looks)
 
 
 def activity(wait: LastingWait) -> Phrase:

@@ -37,6 +37,11 @@ class Look(NamedTuple):
                 members[child.word("pid")] = child
         return list(members.values())
 
+    def own_processes(self) -> list[RecorderLine]:
+        """Return the operation's processes, except those that only wait for another one in their pipeline."""
+        own = self.family(self.with_role("own"))
+        return [process for process in own if process.word("wait") != "pipe" or self.blocker_of(process) not in own]
+
     def blocker_of(self, process: RecorderLine) -> RecorderLine | None:
         """Return the holder, server or tracer that a process waits for."""
         return next((other for other in self.processes if other.word("pid") == process.word("blocker")), None)
@@ -148,7 +153,7 @@ def lasting_wait(looks: Sequence[Look]) -> LastingWait | None:
     looks = looks[-_MAX_LOOKS:]
     sightings: dict[tuple[str, str], list[tuple[Look, RecorderLine]]] = {}
     for look in looks:
-        for key, process in {_key(process): process for process in look.family(look.with_role("own"))}.items():
+        for key, process in {_key(process): process for process in look.own_processes()}.items():
             sightings.setdefault(key, []).append((look, process))
     lasting = [key for key in reversed(sightings) if 2 * len(sightings[key]) >= len(looks)]
     if not lasting:
@@ -182,7 +187,7 @@ def _chain(look: Look, process: RecorderLine) -> Iterator[RecorderLine]:
             return
         family = look.family([blocker])
         parents = {member.word("of") for member in family[1:]}
-        waiting = [member for member in family if member.word("pid") not in parents]
+        waiting = [member for member in family if member.word("pid") not in parents and kind_of(member) != "pipe"]
         if kind_of(blocker) not in UNSPECIFIC_WAITS:
             waiting = [blocker]
         if len(set(map(_key, waiting))) != 1 or kind_of(waiting[0]) in UNSPECIFIC_WAITS:

@@ -99,9 +99,9 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         remedy += _search_steps(data, trouble)
     if needs_time and not is_raised:
         remedy += timeout_steps
-    remedy += cleanup_steps(data, failures)
     if not (needs_time or has_given_up(data, trouble)):
         remedy += recorder_steps(data)
+    remedy += cleanup_steps(data, failures)
     verify: tuple[str, ...] = ()
     if needs_time:
         verify = (
