@@ -42,9 +42,12 @@ def throttled_s(group: Group) -> float:
     return counter(text, "throttled_usec ") / 1e6 + counter(text, "throttled_time ") / 1e9
 
 
-def limit_hits(membership: str, mounts: Sequence[Mount]) -> dict[tuple[str, Group], float]:
+def limit_hits(membership: str, mounts: Sequence[Mount]) -> dict[tuple[str, Group], int]:
     """Return counters that grow while a limit acts on a process, by the limit and its group."""
-    hits = {("cpu", group): throttled_s(group) for group in groups_of(membership, "cpu", mounts)}
+    hits = {
+        ("cpu", group): counter(read(f"{group.folder}/cpu.stat"), "nr_throttled ")
+        for group in groups_of(membership, "cpu", mounts)
+    }
     for group in groups_of(membership, "memory", mounts):
         events = read(f"{group.folder}/memory.events.local") or read(f"{group.folder}/memory.events")
         failures = counter(read(f"{group.folder}/memory.failcnt"), "")

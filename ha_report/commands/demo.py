@@ -14,7 +14,9 @@ from ha_report.demo import SAMPLES, path
 @click.option(
     "-o", "--output", type=click.Path(path_type=Path), metavar="DEST", help="Alternative to the DEST argument."
 )
-@click.option("--sample", default="nic", show_default=True, help="The incident: nic, outage, morning or heartbeat.")
+@click.option(
+    "--sample", default="nic", show_default=True, help="The incident: nic, outage, morning, timeout or heartbeat."
+)
 @options.language
 @options.logs
 @options.force
@@ -26,6 +28,7 @@ def demo(dest: Path, output: Path | None, sample: str, language: str, logs: str,
     nic:       a virtual IP address cannot start on a node with no interface in its subnet.
     outage:    a service is down after a failover; its directory has the wrong owner.
     morning:   two incidents and some planned work, gathered after the repair.
+    timeout:   a monitor times out; the recorder shows what it waited for.
     heartbeat: Pacemaker 1.0.12 on Heartbeat 3, with three failures in a row.
     """  # noqa: D301 - click needs the \b
     if sample not in SAMPLES:

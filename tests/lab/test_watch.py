@@ -5,6 +5,8 @@ import time
 
 import pytest
 
+from ha_report.errors import PARTIAL
+
 pytestmark = pytest.mark.cluster
 NODES = ("node01", "node02")
 HOME = "/var/lib/ha-report"
@@ -137,6 +139,14 @@ def test_a_shutdown_is_no_failure(pair, request):
     lab("cluster", stopped, "start")
     lab("wait", 60)
     assert files == [["alert", "bundles", "gather"]] * 2
+
+
+def test_without_systemd_the_command_of_the_recorder_is_named(pair):
+    pair.install_on("node02")
+    done = pair.run_on("node01", "watch", "on", "--record")
+    pair.run_on("node01", "watch", "off")
+    assert done.returncode == PARTIAL
+    assert "run this as root: /usr/bin/ha-report watch record" in done.stderr
 
 
 def test_an_ordinary_user_is_refused(pair):

@@ -42,6 +42,19 @@ touch /etc/till.closed
 crm_resource --resource till --set-parameter state --parameter-value /run/till.3 >&2
 await_starts 3
 """
+HUNG_STOP = """set -e
+printf '[Service]\nExecStart=/bin/sleep 999\nExecStop=/usr/bin/flock /run/spool.lock true Kx7.pQ2z\n' >/etc/systemd/system/spool.service
+systemd-run -q --unit backup flock /run/spool.lock sleep 999
+cibadmin --modify --scope configuration --xml-text '<configuration>
+  <resources><primitive id="spool" class="systemd" type="spool"><operations>
+    <op id="spool-stop" name="stop" interval="0" timeout="15s" on-fail="block"/></operations></primitive></resources>
+  <constraints><rsc_location id="l_spool" rsc="spool" node="node01" score="-INFINITY" resource-discovery="never"/></constraints>
+</configuration>'
+until systemctl -q is-active spool; do sleep 1; done
+crm_resource --resource spool --meta --set-parameter target-role --parameter-value Stopped
+until crm_failcount -G -r spool -N node02 | grep -q INFINITY; do sleep 1; done
+systemctl stop backup
+"""
 
 
 def ha_report(*arguments):
@@ -164,6 +177,25 @@ def test_an_agent_s_good_start_before_the_window_is_gathered_and_compared(lab, t
 
 
 @pytest.mark.usefixtures("broken")
+def test_the_recorder_names_what_a_unit_s_stop_waited_for_and_is_removed_again(lab, tmp_path):
+    if "HALAB_RELEASE" in lab.environment:
+        pytest.skip("the Python of another release cannot load our compiled packages")
+    lab.install_on("node02")
+    done = lab.run_on("node01", "watch", "on", "--record")
+    assert "The recorder is running on node01, node02" in done.stdout, done.stderr
+    assert "The recorder is running" in lab.run_on("node02", "watch", "list").stderr
+    status = lab("exec", "node02", "sh", "-c", "cat /proc/$(systemctl show -P MainPID ha-report-recorder)/status")
+    assert {"CapEff:\t0000000000080004", "NoNewPrivs:\t1", "Seccomp:\t2"} <= set(status.splitlines())
+    lab("exec", "node02", "sh", "-c", HUNG_STOP)
+    collect_from_outside(lab, tmp_path / "bundle")
+    assert lab.run_on("node01", "watch", "off").returncode == 0
+    titles = [title for _, _, title in findings_of(report_in(tmp_path / "bundle"))]
+    assert any("/run/spool.lock, which flock (backup.service) held" in title for title in titles), titles
+    assert "Kx7.pQ2z" not in (tmp_path / "bundle/node02/recorder.txt").read_text()
+    left = "find /etc/systemd /var/lib -maxdepth 3 -name 'ha-report*'; pgrep -f 'collectors[.]recorder'"
+    assert [lab("exec", node, "sh", "-c", left, check=False) for node in NODES] == ["", ""]
+
+
 def test_a_fenced_node_boots_again_and_keeps_its_journal(lab):
     before = lab("exec", "node02", "sh", "-c", f"journalctl --sync; cat {BOOT_ID}")
     lab("exec", "node01", "stonith_admin", "--reboot", "node02")

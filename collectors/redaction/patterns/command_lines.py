@@ -57,6 +57,7 @@ COMMAND_LINES = (
     SecretPattern(PROCESS_ARGUMENTS, BRANCHES, rb"(?<=[ \t])(?:" + b"|".join(BRANCHES[:2]) + rb"|[|`]-) {0,8}\d{1,8} (?P<a>[^\n]+)", "   └─812 /opt/shop/bin/shop -x «Kx7.pQ2»", narrow=_command_spans),
     SecretPattern(PROCESS_ARGUMENTS, (b"TIME COMMAND", b"TIME CMD"), rb"TIME (?:COMMAND|CMD)\r?\n(?P<a>(?:(?![$#=])[^\n]+\n?)+)", "  PID TTY      TIME CMD\n  812 ?    00:00:01 shop -x «Kx7.pQ2»\n", narrow=_process_list_spans),
     SecretPattern(PROCESS_ARGUMENTS, (b") CMD (", b") CMDEND ("), rb"\) CMD(?:END)? \((?P<a>[^\n]+?)\)?\r?$", "CRON[181]: (root) CMD (SHOP=«Kx7.pQ2» /usr/local/bin/backup)", narrow=_command_spans),
+    SecretPattern(PROCESS_ARGUMENTS, (b"Z process pid=",), rb"Z process pid=[^\n]{1,9000}? -- (?P<a>[^\n]+?)(?: ;)?\r?$", "10:00:00.000Z process pid=812 role=own -- /opt/shop -x «Kx7.pQ2» ;", narrow=_command_spans),
     SecretPattern(PROCESS_ARGUMENTS, (b"_CMDLINE=", b"  Command Line: "), rb"(?:_CMDLINE=|  Command Line: )(?P<a>[^\n]+)", "_CMDLINE=/opt/shop -x «Kx7.pQ2»", narrow=_command_spans),
     SecretPattern(PROCESS_ARGUMENTS, (b'_CMDLINE"',), rb'_CMDLINE" ?: ?"(?P<a>(?:[^"\\\n]|\\.)+)', '{"_CMDLINE":"/opt/shop -x «Kx7.pQ2»"}', narrow=_command_spans),
     SecretPattern(PROCESS_ARGUMENTS, (b"]: Started /", b".service - /"), rb"(?:\]: Started|\.service -) (?P<a>/[^\n]+?)\.?\r?$", "systemd[1]: Started run-u7.service - /opt/shop -x «Kx7.pQ2».", narrow=_command_spans),

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, LINK_DETECTION_TIME, RECORDER_TICKS, SAME_BOOT
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, RECORDER_TICKS, SAME_BOOT
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.evidence.waited.node_silence import NodeSilence, SilenceKind, boot_time_us, pause_of, silence_of
+from ha_report.evidence.waited.node_silence import NodeSilence, SilenceKind, boot_time_us, silence_of, stalled_samples
 from ha_report.evidence.waited.recorded_clues import activity, top_user, top_user_for
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of, wait_of_trouble
 from ha_report.evidence.waited.wait_words import awaited, halted_state, top_use, who
@@ -36,19 +36,13 @@ def recorded_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause 
         return None
     clause = Phrase("it timed out, as {activity}", activity=activity(wait))
     sources = tuple(line.source for line in wait.lines)
-    return Cause(CauseKind.WAIT, Basis.NONE, CAUSE_UNKNOWN, clause, sources=sources)
+    return Cause(CauseKind.WAIT, Basis.NONE, CAUSE_UNKNOWN, clause, sources=sources, parts=(_sightings(data, wait),))
 
 
 def _wait_cause(data: ClusterData, trouble: Trouble, wait: LastingWait, clause: str) -> Cause:
     lines = wait.lines
     if kind_of(wait.chain[-1]) in ("cpu", "memory") and (top := top_user_for(data, trouble.node, wait)):
         clause, lines = Phrase.joined([clause, top_use(top)], "; "), [*lines, top]
-    seen = Phrase(
-        "The recorder found {program} in this state in {seen} of {looks} snapshots.",
-        program=wait.chain[0].word("program"),
-        seen=wait.seen,
-        looks=wait.looks,
-    )
     return Cause(
         kind=CauseKind.WAIT,
         basis=Basis.CONFIRMED,
@@ -57,10 +51,20 @@ def _wait_cause(data: ClusterData, trouble: Trouble, wait: LastingWait, clause: 
         culprit=min(wait.objects) or wait.kind,
         node=trouble.node,
         sources=tuple(line.source for line in lines),
-        parts=(Part(Aspect.CAUSE, seen, quotes(data, [line.source for line in lines])),),
+        parts=(_sightings(data, wait),),
         fix=(_step(wait, trouble.node),),
         key=(wait.kind, *sorted(wait.objects)),
     )
+
+
+def _sightings(data: ClusterData, wait: LastingWait) -> Part:
+    seen = Phrase(
+        "The recorder found {program} in this state in {seen} of {looks} snapshots.",
+        program=wait.chain[0].word("program"),
+        seen=wait.seen,
+        looks=wait.looks,
+    )
+    return Part(Aspect.CAUSE, seen, quotes(data, [wait.chain[0].source]))
 
 
 def _step(wait: LastingWait, node: str | None) -> str:
@@ -138,8 +142,12 @@ def _loss_cause(data: ClusterData, trouble: NodeTrouble, result: Cause) -> Cause
     if silence.kind is SilenceKind.STOPPED:
         return _sudden_stop(trouble, silence, cause)
     reporters = sorted({event.writer for event in episode.departure.reports if event.writer}) if episode else []
-    if any(pause_of(data, node, trouble.time_us - LINK_DETECTION_TIME, trouble.time_us) for node in reporters):
-        return None
+    stalls = [stalled_samples(data, node, trouble.time_us) for node in reporters]
+    if stalls and all(stalls):
+        clause = Phrase("it kept running, but {nodes}, which reported the loss, had stalled", nodes=listed(reporters))
+        sources = (*cause.sources, stalls[0][0].source)
+        steps = stall_steps(data, reporters[0], None, trouble.time_us)
+        return cause._replace(clause=clause, confidence=LIKELY, sources=sources, fix=tuple(steps))
     clause = Phrase("it kept running, but was cut off from the cluster")
     return cause._replace(clause=clause, confidence=LIKELY, fix=tuple(_network_steps(data, trouble, reporters)))
 

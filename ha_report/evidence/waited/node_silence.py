@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.nodes.recorder_lines import RecorderLine, records_between, records_of
 from ha_report.cluster.nodes.token_timeout import token_timeout_at
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_TOKEN, RECORDER_TICKS
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LINK_DETECTION_TIME, LONGEST_TOKEN, RECORDER_TICKS
 from ha_report.files.recorder_format import TICK_S
 from ha_report.times import MILLISECOND, SECOND
 from ha_report.translation import Phrase
@@ -47,7 +47,7 @@ def silence_of(data: ClusterData, trouble: Trouble) -> NodeSilence | None:
     token = token_timeout_at(data, node, noticed_us)
     token_us = round(token.length_ms * MILLISECOND) if token else 0
     since_us = noticed_us - round(_DETECTION * token_us) - RECORDER_TICKS
-    if pause := pause_of(data, node, since_us, noticed_us, token_us):
+    if pause := _pause(data, node, since_us, noticed_us, token_us):
         return pause
     before = records_between(
         data, node, since_us - LONGEST_TOKEN, noticed_us + RECORDER_TICKS, "sample", "start", "stop"
@@ -67,9 +67,7 @@ def silence_of(data: ClusterData, trouble: Trouble) -> NodeSilence | None:
     return _stop(data, node, samples[-1]) if recent or not token else None
 
 
-def pause_of(
-    data: ClusterData, node: str | None, since_us: int, noticed_us: int, token_us: int = 0
-) -> NodeSilence | None:
+def _pause(data: ClusterData, node: str | None, since_us: int, noticed_us: int, token_us: int) -> NodeSilence | None:
     """Return a delay of the recorder's tick in a period that is long enough to lose a node."""
     for sample in _late_samples(data, node):
         late_us = round(sample.number("lateness") * SECOND)
@@ -81,6 +79,12 @@ def pause_of(
             )
             return NodeSilence(SilenceKind.STOOD_STILL, observation, (sample,), _shortage(sample))
     return None
+
+
+def stalled_samples(data: ClusterData, node: str, noticed_us: int) -> list[RecorderLine]:
+    """Return the samples which show that a node could not hear the others just before it missed one."""
+    samples = records_between(data, node, noticed_us - LINK_DETECTION_TIME, noticed_us + RECORDER_TICKS, "sample")
+    return [line for line in samples if line.number("lateness") >= TICK_S or line.word("corosync") in _COROSYNC_HELD]
 
 
 @per_cluster

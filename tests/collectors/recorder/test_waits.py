@@ -104,13 +104,13 @@ def test_a_mount_is_named_only_if_no_other_fits(channel, paths, expected):
 
 
 V1 = {
-    "cpu.stat": "throttled_time 3000000000\n",
+    "cpu.stat": "nr_throttled 3\nthrottled_time 3000000000\n",
     "memory.failcnt": "7\n",
     "blkio.throttle.write_bps_device": "8:0 9\n",
     "db/freezer.state": "FROZEN\n",
 }
 V2 = {
-    "cpu.stat": "throttled_usec 3000000\n",
+    "cpu.stat": "nr_throttled 3\nthrottled_usec 3000000\n",
     "memory.events": "high 5\nmax 2\n",
     "io.max": "8:0 wbps=9\n",
     "db/cgroup.events": "frozen 1\n",
@@ -128,6 +128,7 @@ def test_limits_of_a_group_above_count_in_both_versions(tmp_path, kind, controll
     hits = {(limit, group.name): count for (limit, group), count in cgroups.limit_hits(*place).items() if count}
     assert hits == {("cpu", "apps"): 3, ("memory", "apps"): 7}
     assert cgroups.io_limited_group(*place) == "apps"
+    assert cgroups.throttled_s(cgroups.Group("apps", f"{tmp_path}/apps")) == 3
     assert cgroups.is_frozen(*place)
 
 

@@ -164,10 +164,12 @@ EXECD = "pacemaker-execd[7]: notice: web stop (call 9, PID 8) exited with status
 OLD = [(1, "lrmd: [7]: info: rsc:web stop[4] (pid 212)"), (17, "lrmd: [7]: info: operation stop[4] on web for client 129: pid 212 exited with return code 0")]
 PAUSE = "corosync[5]: [MAIN  ] Corosync main process was not scheduled (@1) for 2500.0 ms (threshold is 2400.0 ms). Consider token timeout increase."
 WAIT = "corosync[5]: [TOTEM ] Token has not been received in 2250 ms"
+SLOW_STOP = titled("node01/recorder.txt", "recorder", "format 1", "2026-03-02T10:00:01.000Z operation id=8 resource=web action=stop age=17 ;", "2026-03-02T10:00:01.000Z process pid=8 role=own wait=peer object=10.0.0.9:53 ;")
 MEASUREMENTS = [
     Case("durations.near", "at risk", "stop of web has taken 15.5 s of its timeout of 20 s", [log((1, EXECD.format("15.500s")))], operation("stop", 0, 21)),
     Case("durations.near", "at risk", "has taken 16 s", [log(*OLD)], edit("syslog", ":17+", ":15+")),
     Case("durations.near", "at risk", "start of web has taken 19 s", [edit("cib.xml", '"3000"', '"19000"')], operation("start", 0, 60)),
+    Case("durations.waited", "at risk", "has taken 17 s of its timeout of 20 s, waiting for the name server 10.0.0.9", [SLOW_STOP], operation("stop", 0, 60)),
     Case("durations.over", "at risk", "has taken 62.5 s", [log((1, EXECD.format("1m2.500s")))], operation("stop", 0, 120)),
     Case("pauses.near", "at risk", "2 times, for up to 2.5 s, and a node counts as lost after 3 s", [log((1, PAUSE), (30, WAIT))], edit("corosync.conf", "3000", "5000")),
     Case("pauses.near", "at risk", "for 2.2 s", [log((1, WAIT))], log((1, WAIT), (2, "corosync[5]: [TOTEM ] A processor failed, forming new configuration."))),
