@@ -23,8 +23,8 @@ PRECEDENCE = (
     (CauseKind.SITE_ROW, Basis.STATED),
     (CauseKind.STATE, Basis.CONFIRMED),
     (CauseKind.STATE, Basis.STATED),
+    (CauseKind.WAIT, Basis.CONFIRMED),  # offered only if no probe confirms an error of the service
     (CauseKind.PROBE, Basis.CONFIRMED),
-    (CauseKind.WAIT, Basis.CONFIRMED),
     (CauseKind.INSTANCE, Basis.STATED),
     (CauseKind.ROW, Basis.CONFIRMED),
     (CauseKind.ROW, Basis.STATED),
@@ -108,13 +108,17 @@ def _offers(
         _quotation(ending, said.headline),
         _earlier_cause(data, trouble, result),
     ]
-    if data.recorder_files:
+    if data.recorder_files and not any(map(_confirms_error, probed)):
         from ha_report.diagnosis.causes.recorded_causes import recorded_cause  # noqa: PLC0415 - few nodes record
 
         offers.insert(0, recorded_cause(data, trouble, result))
     if not has_reason:
         offers.append(preceding_job_cause(data, trouble))
     return tuple(filter(None, offers)), row, said
+
+
+def _confirms_error(cause: Cause) -> bool:
+    return cause.basis is Basis.CONFIRMED and cause.message is not None and is_service_reason(cause.message)
 
 
 def precedence_of(cause: Cause) -> int:

@@ -13,4 +13,4 @@ boot=$(boot_id node02)
 on node02 'systemd-run -q --unit spool-backup flock /var/lib/spool.lock sleep 300'
 role spool Stopped
 rebooted node02 "$boot"
-joined node02
+settle
