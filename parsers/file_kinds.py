@@ -47,6 +47,7 @@ from parsers.text.forms.wrapped import looks_wrapped
 from parsers.text.restored_text import RestoredText, restore
 
 HTML_SKIP_REASON = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
+_LAST_DUMMY_YEAR = 1980  # reproducible archives date their files to 1970, or to 1980 if they are ZIP files
 _DATE_SECTION = lazy_compile(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
 _LINE_NUMBER_IN_REASON = lazy_compile(
     rf"(?:(?<=^{PARTLY_READ}: line )|(?<=the rest begins on line ))\d+"
@@ -133,6 +134,8 @@ class BundleFile:
         try:
             moment = datetime.fromtimestamp(self.found.path.stat().st_mtime).astimezone()
         except (OSError, OverflowError, ValueError):
+            moment = None
+        if moment is None or moment.year <= _LAST_DUMMY_YEAR:
             return int(datetime.now(timezone.utc).timestamp()) * SECOND
         return int(moment.timestamp() + (moment.utcoffset() or moment - moment).total_seconds()) * SECOND
 

@@ -30,6 +30,7 @@ from parsers.file_kinds import (
 )
 from parsers.logs import event_limit
 from parsers.logs.convert_to_utc import DatedLog, LogCalendar, clues_of
+from parsers.logs.daylight_saving import changing_zone
 from parsers.logs.line_counts import LineCounter
 from parsers.logs.line_headers import fields_of
 from parsers.logs.node_names import file_node, localhost_aliases, node_aliases
@@ -113,6 +114,7 @@ def read(
             _add_content(dated, duplicates | quoted, dates.collected_us(dated), readings)
             _add_sudo_commands(dated, dates.collected_us(dated), readings)
             add_original_size(dated.file)
+    readings.changing_zone = _changing_zone(dates.files)
     _date_facts(files, readings)
     _assign_facts_to_nodes(files, readings)
     readings.secret_sources = [file.secret_source(options.jobs) for file in files if file.may_label_secrets()]
@@ -281,6 +283,17 @@ def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: R
         else:  # a log of supportconfig, which may list the boots before its lines
             all_facts = read_document(file.head.encode(), None, entry.path, zone, collected_us).facts
     readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in all_facts]
+
+
+def _changing_zone(files: Sequence[DatedFile]) -> tzinfo | None:
+    """Return the zone of the node with the fullest log, if daylight saving time begins or ends within its logs."""
+    fullest = max(files, key=lambda dated: len(dated.events), default=None)
+    if fullest is None:
+        return None
+    logs = [dated.file for dated in files if dated.events and dated.file.input.node == fullest.file.input.node]
+    times = [time_us for file in logs for time_us in (file.input.first_time_us, file.input.last_time_us) if time_us]
+    offsets_s = {offset_s for file in logs if file.log for offset_s in file.log.clock.offsets}
+    return changing_zone(fullest.zone, offsets_s, min(times), max(times)) if times else None
 
 
 def _date_facts(files: Iterable[BundleFile], readings: Readings) -> None:

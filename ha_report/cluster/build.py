@@ -2,9 +2,11 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import timedelta, timezone
+from datetime import timedelta, timezone, tzinfo
 
 from ha_report.cluster.canonical_names import expand_clones_in_statuses, normalise_node_names
+from ha_report.cluster.clocks.correction import on_one_clock
+from ha_report.cluster.clocks.line_order import refine_times
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Readings, Window
 from ha_report.cluster.event_lookups import time_or_end
 from ha_report.cluster.model.configuration import Configuration
@@ -15,6 +17,7 @@ from ha_report.cluster.nodes.remote_node_actions import correct_remote_node_name
 from ha_report.cluster.operations.assign_agent_lines import attribute_agent_lines
 from ha_report.cluster.operations.execution import recovery_times
 from ha_report.cluster.operations.merge_records import failed_operations
+from ha_report.cluster.operations.scheduler_records import corrected_records
 from ha_report.cluster.requested_window import empty_window_caveats
 from ha_report.cluster.time_order import follows_within, untimed_first
 from ha_report.cluster.time_tolerances import ONE_GATHERING
@@ -35,6 +38,8 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     """Build the cluster data from `readings`."""
     normalise_node_names(readings)
     _leave_out_private_arguments(readings)
+    refine_times(readings)
+    readings = on_one_clock(readings)
     snapshots = sorted(readings.snapshots, key=_snapshot_sort_key)
     for snapshot in snapshots:
         snapshot.nodes, snapshot.leftovers = split_off_leftovers(snapshot.nodes)
@@ -47,7 +52,8 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         for instance in snapshot.resources
         if instance.agent is not None
     }
-    failed = list(failed_operations(readings.records, agents, recovery_times(events_by_time)))
+    records = corrected_records(readings.records, readings.events)
+    failed = list(failed_operations(records, agents, recovery_times(events_by_time)))
     data = ClusterData(
         sources=sources,
         event_rows=sorted(attribute_agent_lines(readings.events, agents), key=_event_sort_key),
@@ -62,6 +68,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         facts=sorted(readings.facts, key=lambda file: (untimed_first(file), file.file)),
         window_us=covered_period(readings.inputs, failed),
         zone=zone_of(readings),
+        clock_shifts=readings.clock_shifts,
         notes=readings.notes,
         other_hosts=readings.other_hosts,
         caveats=readings.caveats,
@@ -137,8 +144,10 @@ def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
     return []
 
 
-def zone_of(readings: Readings) -> timezone:
+def zone_of(readings: Readings) -> tzinfo:
     """Return the zone in which most events were logged."""
+    if readings.changing_zone:
+        return readings.changing_zone
     return timezone(max(readings.offsets, key=readings.offsets.__getitem__, default=timedelta(0)))
 
 

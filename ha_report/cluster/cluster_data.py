@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import timedelta, timezone
+from datetime import timedelta, timezone, tzinfo
 from functools import cached_property, wraps
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
@@ -125,6 +125,8 @@ class Readings:
     caveats: list[str] = field(default_factory=list)  # short notes without which the answer would mislead
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     offsets: Counter[timedelta] = field(default_factory=Counter)  # the number of events for each UTC offset
+    changing_zone: tzinfo | None = None  # of logs that span a change of daylight saving time
+    clock_shifts: dict[str, int] = field(default_factory=dict)  # microseconds that were added to the times of nodes
     # Files in a bundle or a node's folder, as opposed to excerpts that a person selected.
     gathered: set[str] = field(default_factory=set)
     foreign: set[str] = field(default_factory=set)  # logs in which no program of a cluster wrote a line
@@ -150,7 +152,8 @@ class ClusterData:
     facts: list[FileFacts] = field(default_factory=list)  # in order of time, those without a time first
     strangers: dict[str, Source] = field(default_factory=dict)  # nodes that a status lists and corosync does not have
     window_us: tuple[int | None, int | None] = (None, None)  # first and last time in the files
-    zone: timezone = timezone.utc  # the time zone of most log lines
+    zone: tzinfo = timezone.utc  # the time zone of most log lines
+    clock_shifts: dict[str, int] = field(default_factory=dict)  # microseconds that were added to the times of nodes
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
     caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files

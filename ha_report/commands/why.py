@@ -24,7 +24,16 @@ from ha_report.history.time_bounds import last_of
 from ha_report.incidents.choice import chosen_incident, period_of
 from ha_report.incidents.model import Incident
 from ha_report.masking.mask import Mask
-from ha_report.placement.cib_at_time import EvaluatedCib, evaluate_cib, latest_evaluation, scheduler_inputs, state_at
+from ha_report.placement.cib_at_time import (
+    EvaluatedCib,
+    answer_at,
+    evaluate_cib,
+    latest_evaluation,
+    scheduler_inputs,
+    state_at,
+    was_down_at,
+    was_running_at,
+)
 from ha_report.placement.held_back import instances_by_name
 from ha_report.placement.intended_stops import present_state
 from ha_report.placement.moves import Move
@@ -133,17 +142,24 @@ def why_answer(
     if chosen and not moves:
         at = _moment_of(data, chosen)
     period = period_of(data, chosen, INPUT_SAVED) if chosen else ALL_TIMES
-    state = None if moves else _evaluated_cib_at(data, at, zone)
+    at_us = None if moves or at is None else _asked_time(data, at, zone)
+    state = None if moves else _evaluated_cib_at(data, at_us)
     question = _Question(
-        data, mask, formatter=WhyText(data, mask, terminal), state=state, node=node, at=at, moves=moves, period=period
+        data,
+        mask,
+        formatter=WhyText(data, mask, terminal),
+        state=state,
+        node=node,
+        at_us=at_us,
+        moves=moves,
+        period=period,
     )
     if resource:
         names = [resource]
     elif chosen and chosen.downtimes:
         names = list(chosen.downtimes)
     else:
-        past_state = state if at else None
-        names = _down_resources(data, past_state)
+        names = _down_resources(data, state, at_us)
     if form == "json" and (moves or state or not resource):
         documents = [question.as_json(name, is_named=bool(resource)) for name in names]
         if resource:
@@ -161,7 +177,7 @@ class _Question(NamedTuple):
     formatter: WhyText
     state: EvaluatedCib | None  # None: no file has a CIB with a status
     node: str | None
-    at: str | None
+    at_us: int | None
     moves: bool
     period: Window  # of the moves
 
@@ -198,8 +214,9 @@ class _Question(NamedTuple):
 
     def _answers(self, state: EvaluatedCib, resource: str) -> list[PlacementAnswer]:
         answers = _answers(state, resource, self.node)
-        if self.at is None:
+        if self.at_us is None:
             return self.mask(with_failure_causes(self.data, up_to_date_answers(self.data, answers), None))
+        answers = [answer_at(self.data, answer, self.at_us) for answer in answers]
         return self.mask(with_failure_causes(self.data, answers, state.time_us))
 
 
@@ -218,32 +235,37 @@ def _moment_of(data: ClusterData, incident: Incident) -> str | None:
     return instant(max(filter(while_down.holds, times_us), default=times_us[0])).isoformat()
 
 
-def _down_resources(data: ClusterData, earlier: EvaluatedCib | None) -> list[str]:
+def _down_resources(data: ClusterData, earlier: EvaluatedCib | None, at_us: int | None) -> list[str]:
     """Return the resources that are down when the files end, or that run nowhere at an earlier moment."""
-    if earlier is None:
+    if earlier is None or at_us is None:
         state = present_state(data)
         return list(dict.fromkeys((*(outage.name for outage in state.outages), *state.fence_devices_down)))
     return [
         name
         for name, instances in instances_by_name(earlier.placement.cluster).items()
-        if not any(instance.active_on for instance in instances)
+        if was_down_at(data, name, at_us)
+        or not (any(instance.active_on for instance in instances) or was_running_at(data, name, at_us))
     ]
 
 
-def _evaluated_cib_at(data: ClusterData, at: str | None, zone: tzinfo | None) -> EvaluatedCib | None:
-    """Return the evaluation of the moment that the user asks for; None if no file has any state."""
+def _asked_time(data: ClusterData, at: str, zone: tzinfo | None) -> int:
     inputs = scheduler_inputs(data)
-    if at is None:
-        return latest_evaluation(data)
     if not inputs:
         raise UserError(
             "--at needs scheduler inputs, and these files contain none.\n"
             "Give a bundle with its pengine or scheduler folder (pe-input-*.bz2), or leave out --at."
         )
     last_us = last_of(inputs[-1][0], data.window_us[1])
-    state = state_at(data, options.parse_time_option("--at", at, zone, instant(last_us)))
+    return options.parse_time_option("--at", at, zone, instant(last_us))
+
+
+def _evaluated_cib_at(data: ClusterData, at_us: int | None) -> EvaluatedCib | None:
+    """Return the evaluation of the moment that the user asks for; None if no file has any state."""
+    if at_us is None:
+        return latest_evaluation(data)
+    state = state_at(data, at_us)
     if state is None:
-        first = f"{instant(inputs[0][0]):%Y-%m-%d %H:%M:%S} UTC"
+        first = f"{instant(scheduler_inputs(data)[0][0]):%Y-%m-%d %H:%M:%S} UTC"
         raise UserError(f"No scheduler input is that old.\nThe first one is from {first}; give a later time with --at.")
     return evaluate_cib(data, state)
 

@@ -11,7 +11,7 @@ def interruptions(outages: Iterable[Fact]) -> list[list[Fact]]:
     runs: list[list[Fact]] = []
     end_us = -1
     for outage in sorted(outages, key=order_of):
-        if order_of(outage) > end_us:
+        if not runs or order_of(outage) > end_us:
             runs.append([])
         runs[-1].append(outage)
         end_us = max(end_us, outage.span[1])

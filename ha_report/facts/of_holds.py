@@ -9,6 +9,7 @@ from ha_report.cluster.config.lookups import FALSE, configurations, primitives_i
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.nodes.outside_views import is_outside_view
 from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import CHANGE_TO_DECISION
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
@@ -163,7 +164,10 @@ def _no_quorum_holds(data: ClusterData) -> Iterator[Fact]:
     blocked = (
         plan
         for plan in plans
-        if plan.operation == "Start" and "quorum" in plan.reason_text and "(blocked)" in plan.reason_text
+        if plan.operation == "Start"
+        and "quorum" in plan.reason_text
+        and "(blocked)" in plan.reason_text
+        and not is_outside_view(data, plan.writer, plan.time_us)
     )
     by_resource = grouped(blocked, lambda plan: plan.base_resource)
     if not by_resource:

@@ -21,11 +21,11 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.boots import Boot, boots_by_node, without_pacemaker_since
 from ha_report.cluster.nodes.daemon_deaths import corosync_deaths
 from ha_report.cluster.nodes.departure_reports import confirmed_start
-from ha_report.cluster.nodes.departures import Departure
+from ha_report.cluster.nodes.departures import Departure, departures
 from ha_report.cluster.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.cluster.nodes.membership_changes import LOST_STATES
 from ha_report.cluster.nodes.node_views import separate_memberships
-from ha_report.cluster.nodes.partitions import departures_of_absent, partitions
+from ha_report.cluster.nodes.partitions import departures_of_absent, is_reported_only_by_cut_off_nodes, partitions
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_tolerances import (
     CLOCK_SKEW,
@@ -77,6 +77,7 @@ def node_sightings(data: ClusterData, times: LogTimes) -> list[Sighting]:
     sightings = [*_from_own_logs(data, times), *_from_peer_logs(data), *_from_statuses(data, times)]
     sightings += _from_corosync_deaths(data)
     sightings += _from_any_line(data, {sighting.node for sighting in sightings})
+    sightings += _from_larger_sides(data, {sighting.node for sighting in sightings})
     known_names = {sighting.node for sighting in sightings} | {
         name for configuration in configurations(data) for name in configuration.nodes
     }
@@ -274,3 +275,10 @@ def _from_any_line(data: ClusterData, seen: set[str]) -> Iterator[Sighting]:
             if node and node not in seen:
                 seen.add(node)
                 yield _sighting_from(event, node, Membership.ONLINE, WRITES_LOG, None)
+
+
+def _from_larger_sides(data: ClusterData, seen: set[str]) -> Iterator[Sighting]:
+    """Yield otherwise unknown nodes as online if they stayed in the cluster when another was cut off."""
+    for departure in departures(data):
+        if departure.node not in seen and is_reported_only_by_cut_off_nodes(data, departure):
+            yield _sighting_from(departure.reports[0], departure.node, Membership.ONLINE, WRITES_LOG, None)

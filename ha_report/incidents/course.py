@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import has_sap
-from ha_report.cluster.event_lookups import between, events_of
+from ha_report.cluster.event_lookups import between, events_of, logged_about
 from ha_report.cluster.model.core import TIMED_OUT
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, TOKEN_AND_CONSENSUS, token_timeout_at
 from ha_report.cluster.operations.monitor_durations import failed_run_us
@@ -132,6 +132,13 @@ def _fencing_reasons(data: ClusterData, incident: Incident, stretch: PhaseStretc
             yield describe_start(data, [fact], None)
         elif fact.kind is FactKind.FENCED:
             yield from (delay_statement(delays[node], fact) for node in fact.others if node in delays)
+            for line in logged_about(data, fact.node, stretch.begin_us, stretch.end_us, "fencing-by-watchdog")[:1]:
+                text = Phrase(
+                    "The cluster waited {length} for the watchdog to reset {node} (stonith-watchdog-timeout)",
+                    length=duration_text((order_of(fact) - line.time_us) / SECOND),
+                    node=fact.node,
+                )
+                yield Statement(text, (fact.id,), distinct_sources(line))
 
 
 def _membership_timeouts(data: ClusterData, absence: Fact, stretch: PhaseStretch) -> Iterator[Statement]:

@@ -5,14 +5,15 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import between, events_about
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_about, logged_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.time_tolerances import ONE_SCHEDULER_RUN, ROUNDING, SETTLED
+from ha_report.cluster.time_tolerances import FENCING_PENDING, ONE_SCHEDULER_RUN, ROUNDING, SETTLED
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.absences import absence_at
-from ha_report.history.time_bounds import Bounds, at
+from ha_report.history.absences import Onset, absence_at
+from ha_report.history.log_times import merge_spans
+from ha_report.history.time_bounds import Bounds, first_of, last_of
 from ha_report.incidents.model import Incident, ServiceOutage, total_length
 from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere
 
@@ -65,34 +66,69 @@ class OutagePhase(NamedTuple):
 
 
 def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> list[OutagePhase]:
-    """Return the phases in the order in which they began; none if the logs do not show the outage."""
+    """Return the phases in the order in which they began; none if the logs do not show the outage.
+
+    They fill the outage: the bounds of their lengths add up to those of its length.
+    """
+    begin_us = first_of(*outage.begin)
     end_us = outage.end.latest_us if outage.end else data.window_us[1]
     first, trouble = outage.facts[0], noticed_trouble(incident, outage)
-    if end_us is None or first.time_us is None or first.kind is FactKind.UNSEEN or not (trouble or first.node):
+    if end_us is None or begin_us is None or first.kind is FactKind.UNSEEN or not (trouble or first.node):
         return []
-    phases, begin_us, earliest_us = [], first.time_us, outage.begin.earliest_us
-    if trouble and not _began_with_fencing(incident, outage):
-        begin_us = _noticed_us(data, trouble)
-        if earliest_us and earliest_us < begin_us and trouble.detail in (None, "monitor"):
-            length = Bounds(max(begin_us - min(order_of(trouble), first.time_us), 0), begin_us - earliest_us)
-            stretch = PhaseStretch(PhaseKind.DETECTION, earliest_us, begin_us)
-            phases.append(OutagePhase(PhaseKind.DETECTION, length, longest=stretch, last=stretch))
-    if earliest_us and not phases and (trouble is None or trouble.detail != "monitor"):
-        begin_us = earliest_us
-    work = [*_fencings(incident, end_us), *_operations(data, outage, begin_us, end_us)]
+    work = [*_fencings(data, incident), *_operations(data, outage, begin_us, end_us)]
     if not work:
         return []
-    stretches = _explained(data, outage, list(_in_sequence(work, begin_us, end_us)))
-    for kind, parts in grouped(stretches, lambda part: part.kind).items():
-        length = total_length(at(part.length_us) for part in parts)
-        phases.append(OutagePhase(kind, length, longest=max(parts, key=lambda part: part.length_us), last=parts[-1]))
-    return phases
+    stretches, reached_us = [], begin_us
+    if trouble and _had_to_be_noticed(trouble, outage) and _noticed_us(data, trouble) > begin_us:
+        reached_us = min(_noticed_us(data, trouble), end_us)
+        stretches.append(PhaseStretch(PhaseKind.DETECTION, begin_us, reached_us))
+    stretches += _explained(data, outage, list(_in_sequence(work, reached_us, end_us)))
+    lengths = _downtimes_in(stretches, outage)
+    return [
+        OutagePhase(
+            kind,
+            total_length(lengths[part] for part in parts),
+            longest=max(parts, key=lambda part: part.length_us),
+            last=parts[-1],
+        )
+        for kind, parts in grouped(stretches, lambda part: part.kind).items()
+    ]
 
 
-def _began_with_fencing(incident: Incident, outage: ServiceOutage) -> bool:
-    """Say whether the service still ran when its node was to be fenced, so that there was nothing left to notice."""
-    first = outage.facts[0]
-    return any(fencing.begin_us <= first.span[0] <= fencing.end_us for fencing in _fencings(incident, incident.span[1]))
+def _had_to_be_noticed(trouble: Fact, outage: ServiceOutage) -> bool:
+    """Say whether an outage began behind the cluster's back, rather than with a stop or a fencing that it ordered."""
+    if trouble.kind is FactKind.FAILED:
+        return trouble.detail in (None, "monitor")
+    is_ordered = trouble.how in (Onset.FENCED.value, Onset.REQUEST.value)
+    return not is_ordered and trouble.span[0] <= order_of(outage.facts[0]) + ROUNDING
+
+
+def _downtimes_in(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> dict[PhaseStretch, Bounds]:
+    """Share the outage's certain downtime among its stretches.
+
+    A service goes down at some moment of its stop, and comes back at some moment of its start.
+    """
+    certain = TimeIndex(merge_spans(_certain_spans(outage)), lambda span: span)
+    left_us = outage.length.earliest_us or 0
+    least = {}
+    for part in stretches:
+        spans = certain.overlapping(part.begin_us, part.end_us)
+        least[part] = min(left_us, sum(min(end, part.end_us) - max(begin, part.begin_us) for begin, end in spans))
+        left_us -= least[part]
+    # The rest lies between a failed monitor and the stop that proves the outage.
+    for part in stretches:
+        since_us = last_of(part.begin_us, outage.begin.latest_us)
+        added_us = min(left_us, max(part.end_us - since_us - least[part], 0))
+        least[part] += added_us
+        left_us -= added_us
+    return {part: Bounds(least_us, part.length_us) for part, least_us in least.items()}
+
+
+def _certain_spans(outage: ServiceOutage) -> Iterator[tuple[int, int]]:
+    for fact in outage.facts:
+        begin_us, end_us = fact.begin.latest_us, fact.end.earliest_us if fact.end else END_OF_TIME
+        if fact.kind is not FactKind.UNSEEN and begin_us and end_us and begin_us < end_us:
+            yield begin_us, end_us
 
 
 def noticed_trouble(incident: Incident, outage: ServiceOutage) -> Fact | None:
@@ -115,14 +151,23 @@ def _noticed_us(data: ClusterData, trouble: Fact) -> int:
     return order_of(trouble)
 
 
-def _fencings(incident: Incident, end_us: int) -> Iterator[PhaseStretch]:
+def _fencings(data: ClusterData, incident: Incident) -> Iterator[PhaseStretch]:
     """Yield the times from each request to its success.  The loser of a fence race never gets an answer."""
     requested: dict[str | None, int] = {}
     for fact in incident.troubles:
         if fact.kind is FactKind.FENCING_REQUESTED:
             requested[fact.node] = order_of(fact)
         elif fact.kind in FENCING_RESULTS:
-            yield PhaseStretch(PhaseKind.FENCING, requested.pop(fact.node, order_of(fact)), min(fact.span[1], end_us))
+            yield PhaseStretch(PhaseKind.FENCING, requested.pop(fact.node, order_of(fact)), _confirmed_us(data, fact))
+
+
+def _confirmed_us(data: ClusterData, fencing: Fact) -> int:
+    """Return when the cluster heard of a fencing.  The device's answer cannot spread until a new membership has formed."""
+    done_us = fencing.span[1]
+    if fencing.kind is not FactKind.FENCED:
+        return done_us
+    results = logged_about(data, fencing.node, done_us - ROUNDING, done_us + FENCING_PENDING, "fencing-result")
+    return max(done_us, results[0].time_us) if results else done_us
 
 
 def _operations(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us: int) -> Iterator[PhaseStretch]:
@@ -149,12 +194,12 @@ def _in_sequence(work: Sequence[PhaseStretch], begin_us: int, end_us: int) -> It
     """Yield stretches that cover a period without overlaps.  A short pause belongs to the work after it."""
     reached_us = begin_us
     for stretch in sorted(work, key=lambda part: part.begin_us):
-        if stretch.end_us <= reached_us or stretch.begin_us > end_us:
+        if min(stretch.end_us, end_us) <= reached_us or stretch.begin_us > end_us:
             continue
         if stretch.begin_us - reached_us > ONE_SCHEDULER_RUN:
             yield PhaseStretch(PhaseKind.UNKNOWN, reached_us, stretch.begin_us)
             reached_us = stretch.begin_us
-        yield stretch._replace(begin_us=reached_us)
+        yield stretch._replace(begin_us=reached_us, end_us=min(stretch.end_us, end_us))
         reached_us = stretch.end_us
     if reached_us < end_us:
         yield PhaseStretch(PhaseKind.UNKNOWN, reached_us, end_us)

@@ -6,6 +6,7 @@ A long sequence of rows is handled column by column, since a report may have tho
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import fields, is_dataclass, replace
+from datetime import tzinfo
 from enum import Enum
 from functools import cache, partial
 from itertools import chain, compress, islice
@@ -243,6 +244,6 @@ def _original_if_unchanged(old: Sequence[Any], new: Sequence[Any]) -> Sequence[A
 @cache
 def _may_hold_text(kind: type) -> bool:
     """Return whether values of a type are traversed; numbers, times and third-party objects are not."""
-    if issubclass(kind, (Enum, TimeWord)):
+    if issubclass(kind, (Enum, TimeWord, tzinfo)):
         return False
     return issubclass(kind, (str, tuple, list, set, frozenset, Mapping)) or kind.__module__.startswith(OUR_PACKAGES)

@@ -10,9 +10,12 @@ from ha_report.cluster.cluster_data import per_cluster
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.nodes.outside_views import is_outside_view
 from ha_report.cluster.time_order import known_times
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.model import Fact, FactKind
 from ha_report.history.last_state import resource_location
-from ha_report.history.time_bounds import last_of
+from ha_report.history.time_bounds import is_later, last_of
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult
@@ -51,9 +54,14 @@ class EvaluatedCib(NamedTuple):
 
 @per_cluster
 def scheduler_inputs(data: ClusterData) -> list[tuple[int, str]]:
-    """Return the times and files of the scheduler's inputs, in order; of copies on several nodes the first."""
+    """Return the times and files of the scheduler's inputs, in order; of copies on several nodes the first.
+
+    What a node decided outside the partition with quorum is left out.
+    """
     file_by_time: dict[int, str] = {}
     for snapshot in data.snapshots:
+        if snapshot.cluster.quorum is False and is_outside_view(data, snapshot.cluster.dc, snapshot.time_us):
+            continue
         if snapshot.format == "cib" and snapshot.time_us is not None and snapshot.file in data.cibs:
             file_by_time.setdefault(snapshot.time_us, snapshot.file)
             if _sequence_number(snapshot.file) > _sequence_number(file_by_time[snapshot.time_us]):
@@ -155,6 +163,45 @@ def latest_cib(data: ClusterData) -> LatestCib | None:
 def with_later_stops(data: ClusterData, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
     """Return the answers for the newest CIB, corrected where the history shows that a resource has stopped since."""
     return [_as_stopped_answer(answer) if _has_stopped(data, answer) else answer for answer in answers]
+
+
+def answer_at(data: ClusterData, answer: PlacementAnswer, time_us: int) -> PlacementAnswer:
+    """Return the answer for a scheduler input, corrected by the starts and stops from then up to a later time."""
+    names = primitives_in(data, answer.resource)
+    runs = [[run for run in facts_of_resource(data, name, FactKind.RAN) if run.node == answer.node] for name in names]
+    if answer.verdict == NodeVerdict.MAY_RUN and answer.stays:
+        if runs and all(any(_certainly_holds(run, time_us) for run in of_part) for of_part in runs):
+            return answer._replace(verdict=NodeVerdict.RUNS, reasons=())
+    elif answer.verdict in (NodeVerdict.RUNS, NodeVerdict.UNKNOWN):
+        end_us = last_of(*(run.span[1] for of_part in runs for run in of_part if run.span[0] <= time_us))
+        has_left = not answer.stays and end_us is not None and end_us < time_us
+        if has_left or was_down_at(data, answer.resource, time_us):
+            return _as_down_answer(answer)
+    return answer
+
+
+def was_down_at(data: ClusterData, resource: str, time_us: int) -> bool:
+    """Say whether a resource, or a part of it, certainly ran nowhere at a time."""
+    names = primitives_in(data, resource)
+    outages = (outage for name in names for outage in facts_of_resource(data, name, FactKind.DOWN))
+    return any(_certainly_holds(outage, time_us) for outage in outages)
+
+
+def was_running_at(data: ClusterData, resource: str, time_us: int) -> bool:
+    """Say whether a primitive certainly ran on some node at a time."""
+    return any(_certainly_holds(run, time_us) for run in facts_of_resource(data, resource, FactKind.RAN))
+
+
+def _certainly_holds(fact: Fact, time_us: int) -> bool:
+    has_begun = fact.begin.latest_us is not None and fact.begin.latest_us < time_us
+    return has_begun and (fact.end is None or is_later(fact.end.earliest_us, time_us))
+
+
+def _as_down_answer(answer: PlacementAnswer) -> PlacementAnswer:
+    if not answer.stays:
+        return answer._replace(verdict=NodeVerdict.MAY_NOT_RUN, role=None)
+    reason = Reason("stopped-since", Phrase("It was down at that time, which this scheduler input does not show yet"))
+    return answer._replace(verdict=NodeVerdict.MAY_RUN, role=None, stays=False, reasons=(reason,))
 
 
 def _has_stopped(data: ClusterData, answer: PlacementAnswer) -> bool:

@@ -3,11 +3,12 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime, timedelta, tzinfo
-from itertools import islice, pairwise
+from itertools import chain, islice, pairwise
 from operator import sub
 from pathlib import Path
 from typing import NamedTuple
 
+from ha_report.cluster.clocks.changing_zone import ChangingZone
 from ha_report.cluster.time_tolerances import IDLE_LOG, LOG_LINES_APART
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.times import SECOND, instant, named_zone
@@ -15,6 +16,7 @@ from parsers.logs.timestamps_and_year_rollover import LineTime, timed_lines
 from parsers.text.plain_text import without_terminal_codes
 
 HOUR = 3600 * SECOND
+_MONTH = 30 * 24 * HOUR
 _TRANSITION_MONTHS, _TRANSITION_HOURS = (3, 4, 9, 10, 11), (23, 0, 1, 2, 3)  # when the zones below change
 # One zone for each of the common rules and offsets.
 _ZONES = (
@@ -116,3 +118,17 @@ def jumps(times_us: Sequence[int]) -> Iterator[tuple[int, int]]:
             step_us = after_us - before_us
             if 0 <= step_us - HOUR <= IDLE_LOG or 0 <= step_us + HOUR <= IDLE_LOG:
                 yield before_us, after_us
+
+
+def changing_zone(zone: tzinfo, written_offsets_s: set[int], begin_us: int, end_us: int) -> tzinfo | None:
+    """Return the zone of logs whose offset changes between two times; None if it does not.
+
+    That is `zone`, in which they were read, or a common zone that has just the offsets that their lines state.
+    """
+    moments = [instant(time_us) for time_us in (*range(begin_us, end_us, _MONTH)[:12], end_us)]
+    names = _ZONES if len(written_offsets_s) > 1 else ()
+    for rules in filter(None, chain([zone], map(named_zone, names))):
+        offsets_s = {(moment.astimezone(rules).utcoffset() or timedelta(0)).total_seconds() for moment in moments}
+        if len(offsets_s) > 1 and (offsets_s == written_offsets_s or not names):
+            return ChangingZone(rules, moments[-1])
+    return None

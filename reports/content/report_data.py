@@ -5,7 +5,7 @@ Times are aware datetimes in UTC; unknown is None.
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timezone
 from functools import cached_property
 from typing import NamedTuple
 
@@ -270,7 +270,9 @@ class Report(Summary):
 
     @property
     def zone_name(self) -> str:
-        """The name of the zone in which its times are: "UTC", "UTC+09:00"."""
+        """The name of the zone in which its times are: "UTC", "UTC+09:00", "UTC+01:00/UTC+02:00"."""
+        if not isinstance(self.zone, timezone):
+            return str(self.zone)
         return next((time.tzname() for time in self.window if time), None) or "UTC"
 
     @property

@@ -6,7 +6,8 @@ smuggled in would neither run nor load anything.
 """
 
 from collections.abc import Callable, Mapping
-from datetime import timedelta
+from dataclasses import replace
+from datetime import timedelta, timezone
 from functools import partial
 from typing import NamedTuple
 
@@ -91,6 +92,9 @@ def render(
     ]
     if logs:
         blocks += logs.blocks
+    offset = report.zone.utcoffset(None) or timedelta(0)
+    if not isinstance(report.zone, timezone):  # the time axis and the scripts need a single offset
+        report = replace(report, zone=timezone(offset))
     report = report.in_local_time
     templates = page_environment(report, language_of(language))
     return render_page(
@@ -112,7 +116,7 @@ def render(
         recovery_rows=notable_recovery_rows,
         downtime_text=downtime_text,
         services_text=services_text,
-        offset_ms=int((report.zone.utcoffset(None) or timedelta(0)).total_seconds() * 1000),
+        offset_ms=int(offset.total_seconds() * 1000),
     )
 
 

@@ -4,7 +4,7 @@ import json
 import math
 import shlex
 from collections.abc import Iterator, Sequence
-from datetime import timezone
+from datetime import tzinfo
 from typing import NamedTuple
 
 from ha_report.times import SECOND, TimeWord, local, utc
@@ -26,7 +26,7 @@ _SHORTEST_PERIOD = 24 * 3600 * SECOND  # a percentage of less time would mislead
 class IncidentList(NamedTuple):
     """All that the list shows."""
 
-    zone: timezone
+    zone: tzinfo
     period: tuple[int, int] | None  # that the logs cover
     incidents: tuple[IncidentEntry, ...]
     planned: tuple[IncidentEntry, ...]
@@ -61,7 +61,7 @@ def _service_entry(row: ServiceAvailability) -> dict[str, object]:
 def lines(listing: IncidentList, terminal: Terminal, arguments: Sequence[str], *, wraps: bool) -> Iterator[str]:
     """Yield the tables, and the next command with `arguments`.  With `wraps`, a last column that does not fit goes below its row."""
     listing = in_zone(listing, listing.zone)
-    when = Phrase("When ({zone})", zone=listing.zone.tzname(None))
+    when = Phrase("When ({zone})", zone=str(listing.zone))
     head = when, Phrase("Service"), Phrase("Downtime"), Phrase("The cluster")
     if listing.incidents:
         rows = [(str(entry.number), *_cells(entry, listing.zone)) for entry in listing.incidents]
@@ -97,7 +97,7 @@ def _next_command(listing: IncidentList, terminal: Terminal, arguments: Sequence
     yield "  " + one_line(shlex.join(words))
 
 
-def _cells(entry: IncidentEntry, zone: timezone) -> tuple[str, ...]:
+def _cells(entry: IncidentEntry, zone: tzinfo) -> tuple[str, ...]:
     time_us = entry.begin.time_us
     time = TimeWord(time_us, dated=True, zone=zone) if time_us else Phrase("not known")
     return time, services_text(entry), downtime_text(entry), entry.response, entry.title

@@ -5,7 +5,7 @@ Times are aware datetimes in UTC; unknown is None.
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime, timezone
+from datetime import datetime, tzinfo
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -98,7 +98,7 @@ class Summary:
     """What the short outputs show of a cluster."""
 
     version: str  # of the program that made it
-    zone: timezone  # of the cluster's logs
+    zone: tzinfo  # of the cluster's logs
     window: tuple[datetime | None, datetime | None]
     state_lines: tuple[StateLine, ...]
     state: ServiceState

@@ -136,6 +136,8 @@ def window_text(window: tuple[datetime | None, datetime | None]) -> str:
     if begin.replace(microsecond=0) == end.replace(microsecond=0):
         return f"{begin:%Y-%m-%d %H:%M:%S} {begin.tzname()}"
     until = f"{end:%H:%M:%S}" if begin.date() == end.date() else f"{end:%Y-%m-%d %H:%M:%S}"
+    if begin.tzname() != end.tzname():
+        return f"{begin:%Y-%m-%d %H:%M:%S} {begin.tzname()} – {until} {end.tzname()}"
     return f"{begin:%Y-%m-%d %H:%M:%S} – {until} {end.tzname()}"
 
 

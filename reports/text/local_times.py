@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
-from datetime import datetime, timezone
+from datetime import datetime, timedelta, timezone, tzinfo
 from typing import Any, TypeVar
 
 from ha_report.times import TimeWord
@@ -13,7 +13,7 @@ T = TypeVar("T")
 _UNCONVERTED_FIELDS = ("events", "copies", "placement", "downtime")  # large, and their times are not displayed
 
 
-def in_zone(data: T, zone: timezone) -> T:
+def in_zone(data: T, zone: tzinfo) -> T:
     """Return nested data with every time converted to `zone`, including the times within sentences.
 
     A row that occurs several times stays one object, as pages refer to it by identity.
@@ -35,6 +35,13 @@ def in_zone(data: T, zone: timezone) -> T:
         if is_dataclass(value) and not isinstance(value, type):
             names = [field.name for field in fields(value) if field.init]
             return replace(value, **{name: converted(getattr(value, name), name) for name in names})
-        return value.astimezone(zone) if isinstance(value, datetime) else value
+        return _with_fixed_offset(value.astimezone(zone)) if isinstance(value, datetime) else value
 
     return data if zone is timezone.utc else converted(data)
+
+
+def _with_fixed_offset(time: datetime) -> datetime:
+    """Python subtracts two times of one zone by the wall clock, which is wrong if the offset changes between them."""
+    if isinstance(time.tzinfo, timezone):
+        return time
+    return time.replace(tzinfo=timezone(time.utcoffset() or timedelta(0)))

@@ -64,7 +64,8 @@ def test_json_has_the_same_reasons(banned):
 
 def test_the_last_input_counts_unless_a_time_is_given(bundle):
     assert "node01: runs, but the cluster is moving it off this node" in why(bundle, "app").output
-    assert "The cluster is about to start app on node01" in why(bundle, "app", "--at", "2026-11-23 12:30").output
+    assert "The cluster is about to start app on node01" in why(bundle, "app", "--at", "2026-11-23 12:00").output
+    assert why(bundle, "app", "--at", "2026-11-23 12:30").output.startswith("app runs on node01.")
 
 
 def test_each_move_has_its_reason(bundle):
@@ -148,4 +149,5 @@ def test_a_failure_has_its_reason_instead_of_a_return_code(not_installed):
 
 def test_it_says_so_if_nothing_is_down(bundle):
     assert why(bundle, "--at", "2026-11-23 13:30").output == "These files show no resource that is down.\n"
-    assert why(bundle, "--at", "2026-11-23 12:30").output.startswith("app is not running yet.")
+    assert why(bundle, "--at", "2026-11-23 12:00").output.startswith("app is not running yet.")
+    assert "no resource that is down" in why(bundle, "--at", "2026-11-23 12:30").output

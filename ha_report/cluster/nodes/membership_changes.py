@@ -19,7 +19,7 @@ from ha_report.files.safe_regex import lazy_compile
 LOST_STATES, MEMBER_STATES = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
 _LEFT = lazy_compile(r"\bleft: ([\d ]+)")
 _JOINED = lazy_compile(r"\bjoined: ([\d ]+)")
-_NODE_ID = lazy_compile(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
+_NODE_ID = lazy_compile(r"\b(?:node)?id=([1-9]\d*)\b|(?:^|: )Node \S+\[(\d+)\]")
 _FENCING_KINDS = ("fencing-scheduled", "fencing-requested", "fencing-result")
 
 

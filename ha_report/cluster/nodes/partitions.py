@@ -50,11 +50,16 @@ class Partition(NamedTuple):
 
 def is_reported_only_by_cut_off_nodes(data: ClusterData, departure: Departure) -> bool:
     """Say whether only nodes that were cut off themselves report a loss, which then is their view of the partition."""
+    return bool(_partitions_of_reporters(data, departure))
+
+
+def _partitions_of_reporters(data: ClusterData, departure: Departure) -> list[Partition]:
+    """Return the partitions around a loss in which all nodes that report it were cut off."""
     writers = {event.writer for event in departure.reports}
     all_partitions, begin = partitions(data), attrgetter("begin_us")
     first = bisect_left(all_partitions, departure.time_us - LOSS_REPORTED, key=begin)
     near = all_partitions[first : bisect_right(all_partitions, departure.time_us + LOSS_REPORTED, key=begin)]
-    return any(writers <= set(partition.cut_off) for partition in near)
+    return [partition for partition in near if writers <= set(partition.cut_off)]
 
 
 def departures_from_cluster(data: ClusterData) -> list[Departure]:
@@ -82,10 +87,10 @@ def departures_of_absent(data: ClusterData) -> list[Departure]:
 
 
 def _is_lost_by_cut_off(data: ClusterData, departure: Departure) -> bool:
-    return (
-        departure.kind == "lost"
-        and departure.back_us is not None
-        and is_reported_only_by_cut_off_nodes(data, departure)
+    """Say whether only cut-off nodes lost a node, and either it was seen again or the other side's log lacks its loss."""
+    return departure.kind == "lost" and any(
+        departure.back_us is not None or any(other.node in partition.cut_off for other in partition.departures)
+        for partition in _partitions_of_reporters(data, departure)
     )
 
 

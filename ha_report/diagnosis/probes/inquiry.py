@@ -104,9 +104,9 @@ class Inquiry(NamedTuple):
         return concrete_values(self.named).get("subject", "")
 
     @property
-    def failed_us(self) -> int:
-        """When the trouble began; 0 if that is not known, so that nothing counts as earlier."""
-        return self.trouble.time_us or 0
+    def failed_us(self) -> int | None:
+        """When the trouble began, if that is known."""
+        return self.trouble.time_us
 
     @property
     def unit(self) -> Unit:

@@ -69,7 +69,7 @@ def _verify_provider_not_first(inquiry: Inquiry) -> TestResult:
     local_runs = [
         run
         for run in runs
-        if run.node == inquiry.node and run.begin_us < time_us - PARALLEL_STARTS < (run.end_us or time_us)
+        if time_us and run.node == inquiry.node and run.begin_us < time_us - PARALLEL_STARTS < (run.end_us or time_us)
     ]
     if local_runs:
         fact = Phrase("{provider} was running on {node} at that time.", provider=provider.id, node=inquiry.node)
@@ -209,6 +209,8 @@ def _existed_before(inquiry: Inquiry, status: PathStatus) -> bool:
     data, node = inquiry.data, inquiry.node
     mount = mount_of(data, node, status.path)
     parts = (status_of(data, node, part) for part in path_ancestors(status.path) if part != "/")
+    if inquiry.failed_us is None:
+        return False
     before_us = inquiry.failed_us - SECOND
     is_old = all(part and part.changed_us is not None and part.changed_us < before_us for part in parts)
     return is_old and mount is not None and mount.directory == posixpath.sep

@@ -264,7 +264,8 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
     file = config_files(inquiry.data, inquiry.node).get(path)
     line = next((line for line in file.lines if line.number == number), None) if file else None
     status = status_of(inquiry.data, inquiry.node, path)
-    if line is None or (status and is_later(status.modified_us, inquiry.failed_us)):  # edited since
+    may_be_edited = status and (inquiry.failed_us is None or is_later(status.modified_us, inquiry.failed_us))
+    if line is None or may_be_edited:
         step = Phrase(
             "Correct line {line} of {path} on {node}. To see that line:", line=number, path=path, node=inquiry.node
         )

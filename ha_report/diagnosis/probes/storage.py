@@ -89,7 +89,8 @@ def _hung_io_faults(
         if event.kind == "drbd-suspended" and {event.reason, f"drbd {event.reason}"} & stack.keys()
     ]
     suspended = [event for event in states[-1:] if event.value not in ("0", "no")]
-    recent = between(events, inquiry.failed_us - STORAGE_ERROR_NOTICED, END_OF_TIME)
+    failed_us = inquiry.failed_us
+    recent = events if failed_us is None else between(events, failed_us - STORAGE_ERROR_NOTICED, END_OF_TIME)
     tasks = (event for event in recent if event.kind == "task-blocked")
     blocked = [
         event for event in tasks if (match := _THREAD.fullmatch(event.reason_text)) and (match[1] or match[2]) in stack

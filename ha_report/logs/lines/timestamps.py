@@ -1,6 +1,6 @@
 """Reads the timestamp at the start of any program's line, without a year or a time zone."""
 
-from datetime import timezone
+from datetime import timezone, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -63,7 +63,7 @@ def stamps_of(data: ClusterData, trouble: Trouble) -> list[PartialTimestamp]:
     return [stamp_at(trouble.time_us, data.zone)]
 
 
-def stamp_at(time_us: int, zone: timezone = timezone.utc) -> PartialTimestamp:
+def stamp_at(time_us: int, zone: tzinfo = timezone.utc) -> PartialTimestamp:
     """Return how a time is written in a zone."""
     local = instant(time_us).astimezone(zone)
     return PartialTimestamp(local.hour * 3600 + local.minute * 60 + local.second, (local.month, local.day))

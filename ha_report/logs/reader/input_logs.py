@@ -136,6 +136,7 @@ def line_times_of(data: ClusterData, file: TextFile, name: str) -> LineTimes:
     """Return the times of the lines in a text of the input `name`."""
     events = [(event.line, event.time_us) for event in _events_by_file(data)[name] if event.time_us is not None]
     times = LineTimes(file, sorted(events), data.zone, end_of_logs(data))
+    times.shift_us = data.clock_shifts.get(file.node or "", 0)
     times.writer_of_trace = partial(_writer_of_trace, data, file.node)
     times.node_of_host = _nodes_by_host(data, file, name)
     return times

@@ -5,7 +5,7 @@ A time without a year or a zone takes them from the nearest event in its file, s
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
-from datetime import datetime, timedelta, timezone
+from datetime import datetime, timedelta, timezone, tzinfo
 from functools import cache, cached_property, lru_cache, partial
 from itertools import pairwise
 from typing import NamedTuple
@@ -61,10 +61,11 @@ class Trace(NamedTuple):
 class LineTimes:
     """The times of the lines of one file."""
 
-    def __init__(self, file: TextFile, events: Sequence[tuple[int, int]], zone: timezone, end_us: int) -> None:
+    def __init__(self, file: TextFile, events: Sequence[tuple[int, int]], zone: tzinfo, end_us: int) -> None:
         """`events` are lines and their times, in order; a file without any is in `zone`, and ends by about `end_us`."""
         self.file, self._events, self._zone, self._end_us = file, events, zone, end_us
-        self.written_time = lru_cache(maxsize=2048)(self._written_time)
+        self.shift_us = 0  # corrects the skew of its node's clock
+        self.written_time = lru_cache(maxsize=2048)(self._corrected_time)
         self._edge_time = lru_cache(maxsize=4096)(self._first_time)
         self._zone_at = lru_cache(maxsize=256)(self._zone_of_event)
         self._may_hold_traces = may_hold_traces(file.name)
@@ -161,6 +162,10 @@ class LineTimes:
     def _first_time(self, numbers: range) -> int | None:
         return next(filter(None, map(self.written_time, numbers[: MAX_CONTINUATION_LINES + 1])), None)
 
+    def _corrected_time(self, number: int) -> int | None:
+        time_us = self._written_time(number)
+        return time_us and time_us + self.shift_us
+
     def _written_time(self, number: int) -> int | None:
         """Return the time that stands in a line; in a trace, it may stand above the line."""
         if trace := self.trace_at(number):
@@ -182,7 +187,7 @@ class LineTimes:
         hour_us = _begin_of_hour(date, hour, zone, near_us - near_us % _HOUR)
         return hour_us and hour_us + (int(minute) * 60 + int(second)) * SECOND + int(fraction.ljust(6, "0"))
 
-    def _zone_of_event(self, event: tuple[int, int]) -> timezone:
+    def _zone_of_event(self, event: tuple[int, int]) -> tzinfo:
         """Return the zone in which the line of an event is written."""
         number, time_us = event
         if number > self.file.length:
@@ -221,7 +226,7 @@ def _zone_named(text: str) -> timezone | None:
 
 
 @lru_cache(maxsize=1024)
-def _begin_of_hour(date: str, hour: str, zone: timezone, near_us: int) -> int | None:
+def _begin_of_hour(date: str, hour: str, zone: tzinfo, near_us: int) -> int | None:
     """Return when the hour of a line began; `date` is all that stands before it."""
     stamp, year = stamp_of(f"{date}{hour}:00:00"), _YEAR.search(date)
     if stamp is None or (stamp.day is None and len(date) > 1) or date.startswith(("-- ", "$ ", "==> ")):

@@ -5,7 +5,7 @@ next.  ha_report/files/vendor_traces.py names the sources.
 """
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta, timezone
+from datetime import datetime, timedelta, timezone, tzinfo
 from functools import lru_cache
 
 from ha_report.files.safe_regex import lazy_compile
@@ -54,7 +54,7 @@ _DB2_CONTEXT = lazy_compile(r"(?:PID|INSTANCE|APPHDL|UOWID|AUTHID|HOSTNAME|EDUID
 class TraceTimes:
     """The times of the lines of one trace."""
 
-    def __init__(self, file: TextFile, numbers: range, product: str, zone: timezone) -> None:
+    def __init__(self, file: TextFile, numbers: range, product: str, zone: tzinfo) -> None:
         self._file, self._numbers, self._product, self._zone = file, numbers, product, zone
         self._times_in_block = lru_cache(maxsize=64)(self._date_block)
 
@@ -111,7 +111,7 @@ def _split_header(product: str, line: str) -> tuple[dict[str, str], str]:
     return {}, line
 
 
-def _moment_of(fields: dict[str, str], zone: timezone) -> datetime:
+def _moment_of(fields: dict[str, str], zone: tzinfo) -> datetime:
     if "sign" in fields:
         offset = timedelta(hours=int(fields.get("hours", 0)), minutes=int(fields["minutes"]))
         zone = timezone(-offset if fields["sign"] == "-" else offset)

@@ -74,7 +74,7 @@ def _unit_inquiry(inquiry: Inquiry) -> UnitInquiry:
     unit, name = inquiry.unit, inquiry.unit.name
     service = UnitInquiry(inquiry, unit)
     lines = (line for line in unit.lines if line.path is None or not line.path.endswith(PACEMAKER_DROP_IN))
-    if trouble.lasts is False:  # what has been written since did not cause it
+    if trouble.lasts is False and inquiry.failed_us is not None:  # what has been written since did not cause it
         until_us = inquiry.failed_us + SECOND
         lines = (line for line in lines if not is_later(service.written_us(line.path), until_us))
     service = service._replace(unit=unit._replace(lines=tuple(lines)))

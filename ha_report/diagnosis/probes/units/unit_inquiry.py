@@ -20,6 +20,7 @@ from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.symptom_match import classify_message
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, UNIT_SETTING_FAULT, Fault, Inquiry
 from ha_report.history.run_intervals import run_intervals_of
+from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import Confidence
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.named_things import Message
@@ -155,7 +156,11 @@ class UnitInquiry(NamedTuple):
     def has_run_with(self, path: str | None) -> bool:
         """Say whether the unit has run on this node since one of its files was last written."""
         written_us = self.written_us(path)
-        return written_us is not None and 0 < written_us < self._last_stable_start_us(self.node) - SECOND
+        return (
+            written_us is not None
+            and written_us > 0
+            and is_later(self._last_stable_start_us(self.node), written_us + SECOND)
+        )
 
     def written_us(self, path: str | None) -> int | None:
         """Return when a file was last written, if that is known."""
@@ -164,12 +169,14 @@ class UnitInquiry(NamedTuple):
             return None
         return status.changed_us or status.modified_us
 
-    def _last_stable_start_us(self, node: str | None) -> int:
+    def _last_stable_start_us(self, node: str | None) -> int | None:
         """Return when the last stable run before the trouble began, on `node` or, if that is None, on any node."""
         until_us = self.inquiry.failed_us
+        if until_us is None:
+            return None
         runs = run_intervals_of(self.inquiry.data, self.inquiry.resource)
         stable = (run for run in runs if min(run.end_us or until_us, until_us) - run.begin_us > MIN_UNIT_UPTIME)
-        return max((run.begin_us for run in stable if node in (None, run.node)), default=0)
+        return max((run.begin_us for run in stable if node in (None, run.node)), default=None)
 
     def origin(self, setting: UnitSetting | None, *compared: str) -> Iterator[Part]:
         """Yield parts that say which file has a setting, and how it and the `compared` settings differ on the peer."""

@@ -75,7 +75,8 @@ def _logged_skew_findings(data: ClusterData) -> Iterator[Finding]:
     for request, start in _request_pairs(data):
         pair = request.writer, start.writer
         if not joined_between(data, request, start):  # else the operation had another request
-            differences[pair].append(start.time_us - request.time_us)
+            corrected_us = data.clock_shifts.get(start.writer, 0) - data.clock_shifts.get(request.writer, 0)
+            differences[pair].append(start.time_us - request.time_us - corrected_us)
             lines.setdefault(pair, (request, start))
     for (dc, node), offsets in differences.items():
         offsets.sort()

@@ -1,0 +1,140 @@
+"""Corrects a constant skew between the nodes' clocks, and adds a caveat for each skew or step that distorts times."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any, TypeVar
+
+from ha_report.cluster.clocks.skew import ClockSkew, clock_skews
+from ha_report.cluster.cluster_data import Readings
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.configuration import MachineFacts
+from ha_report.cluster.model.core import Event, InputFile, OperationRecord, Snapshot
+from ha_report.cluster.time_order import untimed_first
+from ha_report.cluster.time_tolerances import CLOCKS_DIFFER_S
+from ha_report.times import SECOND, TimeWord
+from ha_report.translation import Phrase
+
+_Row = TypeVar("_Row", bound=tuple[Any, ...])
+_Shifts = Mapping[str | None, int]  # microseconds to add, by node
+_CLUSTER_DOWN = frozenset({"booted", "stack-stopped"})
+_CLUSTER_UP = frozenset({"operation-result", "controller-state", "membership"})
+_MAX_STEPS = 3  # the latest ones are named
+
+
+def on_one_clock(readings: Readings) -> Readings:
+    """Return the readings with the times of all nodes by one clock, as far as the logs allow."""
+    skews = clock_skews(readings.events, _nearest_to_collector(readings))
+    skews = [skew if _has_own_logs(readings, skew.node) else skew._replace(is_correctable=False) for skew in skews]
+    if shifts := {skew.node: skew.behind_us for skew in skews if skew.is_correctable}:
+        readings = _shifted_readings(readings, {None: 0, **shifts})
+    caveats = [*map(_skew_caveat, skews), *_step_caveats(readings.events)]
+    return replace(readings, caveats=[*readings.caveats, *caveats], clock_shifts=shifts)
+
+
+def _has_own_logs(readings: Readings, node: str) -> bool:
+    """Say whether a node's lines are in files of their own.  The reader of logs can shift only whole files."""
+    own_files = {file.path for file in readings.inputs if file.node == node}
+    return all(event.file in own_files for event in readings.events if event.writer == node)
+
+
+def _nearest_to_collector(readings: Readings) -> list[str]:
+    """Return the nodes whose clocks the collector measured, those nearest to its own first."""
+    nodes = (node for file in readings.facts if isinstance(file.facts, MachineFacts) for node in file.facts.nodes)
+    offsets = {node.name: abs(node.clock_offset_s) for node in nodes if node.clock_offset_s is not None}
+    return sorted(offsets, key=offsets.__getitem__)
+
+
+def _shifted_readings(readings: Readings, shifts: _Shifts) -> Readings:
+    owners = {file.path: file.node for file in readings.inputs}
+    writers = {(event.file, event.line): event.writer for event in readings.events}
+
+    def clock_of(record: OperationRecord) -> str | None:
+        return record.node if record.moment == "start" else writers.get(record.source, record.node)
+
+    return replace(
+        readings,
+        events=[event._replace(time_us=_add(event.time_us, shifts.get(event.writer, 0))) for event in readings.events],
+        records=[_shifted(record, shifts.get(clock_of(record), 0)) for record in readings.records],
+        facts=[_shifted(file, shifts.get(file.node, 0)) for file in readings.facts],
+        inputs=[_shifted_input(file, shifts.get(file.node, 0)) for file in readings.inputs],
+        snapshots=[_shifted_snapshot(snapshot, owners.get(snapshot.file), shifts) for snapshot in readings.snapshots],
+    )
+
+
+def _add(time_us: int | None, shift_us: int) -> int | None:
+    return None if time_us is None else time_us + shift_us
+
+
+def _shifted(row: _Row, shift_us: int) -> _Row:
+    """Return a row, or a tuple of rows, with all fields shifted whose names end in _us."""
+    if not shift_us:
+        return row
+    values = [_shifted(value, shift_us) if isinstance(value, tuple) else value for value in row]
+    names = getattr(row, "_fields", ())
+    for index, name in enumerate(names):
+        if name.endswith("_us"):
+            values[index] = _add(row[index], shift_us)
+    return tuple.__new__(type(row), values)
+
+
+def _shifted_input(file: InputFile, shift_us: int) -> InputFile:
+    return replace(
+        file,
+        first_time_us=_add(file.first_time_us, shift_us),
+        last_time_us=_add(file.last_time_us, shift_us),
+        gaps_us=[(begin_us + shift_us, end_us + shift_us) for begin_us, end_us in file.gaps_us],
+    )
+
+
+def _shifted_snapshot(snapshot: Snapshot, owner: str | None, shifts: _Shifts) -> Snapshot:
+    """Shift a status.  Its operations were dated by the nodes that ran them, and a scheduler input by the DC."""
+    shift_us = shifts.get(snapshot.cluster.dc if snapshot.input_name else owner, 0)
+    return replace(
+        snapshot,
+        time_us=_add(snapshot.time_us, shift_us),
+        fencings=[_shifted(event, shift_us) for event in snapshot.fencings],
+        operations=[_shifted(record, shifts.get(record.node, 0)) for record in snapshot.operations],
+        last_actions={
+            (resource, node): action and _shifted(action, shifts.get(node, 0))
+            for (resource, node), action in snapshot.last_actions.items()
+        },
+    )
+
+
+def _skew_caveat(skew: ClockSkew) -> str:
+    words = {"node": skew.node, "reference": skew.reference, "seconds": round(abs(skew.behind_us) / SECOND)}
+    if skew.is_correctable:
+        return Phrase(
+            "the clocks on {node} and {reference} differ by {seconds} s; times are by the clock on {reference}", **words
+        )
+    return Phrase(
+        "the clocks on {node} and {reference} differed by {seconds} s, so durations and the order of events may be wrong",
+        **words,
+    )
+
+
+def _step_caveats(events: Sequence[Event]) -> Iterator[str]:
+    for time_us, node, step_s in sorted(_steps_in_running_cluster(events))[-_MAX_STEPS:]:
+        yield Phrase(
+            "the clock on {node} was stepped by {seconds} s at {time}, so durations across that time are off by as much",
+            node=node,
+            seconds=f"{step_s:+.0f}",
+            time=TimeWord(time_us, dated=True),
+        )
+
+
+def _steps_in_running_cluster(events: Sequence[Event]) -> Iterator[tuple[int, str, float]]:
+    """Yield the time, node and size of each large step, except the usual one between a boot and the cluster's start."""
+    steps = [event for event in events if event.kind == "clock-stepped"]
+    if not steps:
+        return
+    states = [event for event in events if event.kind in _CLUSTER_UP or event.kind in _CLUSTER_DOWN]
+    for node, node_events in grouped(sorted([*states, *steps], key=untimed_first), lambda event: event.writer).items():
+        is_running, previous = False, None
+        for event in node_events:
+            if event.kind != "clock-stepped":
+                is_running = event.kind in _CLUSTER_UP
+            elif is_running and node and event.time_us is not None and event.value != previous:
+                previous, step_s = event.value, float(event.value_text)
+                if abs(step_s) >= CLOCKS_DIFFER_S:
+                    yield event.time_us, node, step_s

@@ -1,0 +1,109 @@
+"""Measures how far the nodes' clocks differ, by the messages that all members log at the same moment."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Event
+from ha_report.cluster.time_order import known_times, untimed_first
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, ONE_MOMENT, ROUNDING, ZONE_STEP
+from ha_report.times import SECOND
+
+_SHARED_KINDS = frozenset({"membership", "cib-diff", "fail-count", "fencing-result"})
+_CLOCK_MAY_CHANGE = ("booted", "stack-started", "clock-stepped")
+_AT_WORK = ("operation-result", "controller-state", "dc-set")
+_MIN_AGREEMENT = 0.75  # a node that stalls or joins logs some messages late
+_MAX_CANDIDATES = 5  # for the reference
+
+_Times = dict[object, list[int]]  # of one node, by message
+
+
+class ClockSkew(NamedTuple):
+    """How far a node's clock was from that of another."""
+
+    node: str
+    reference: str
+    behind_us: int  # negative: it was ahead.  Whole seconds, so that a time without a fraction stays one
+    is_correctable: bool  # it is known to be the same throughout the logs
+
+
+class _Sample(NamedTuple):
+    time_us: int  # by the node's clock
+    behind_us: int
+
+
+def clock_skews(events: Sequence[Event], trusted: Sequence[str] = ()) -> list[ClockSkew]:
+    """Return the nodes whose clocks differ from those of most others.  In a tie, the first of `trusted` is right."""
+    times = _shared_messages(events)
+    candidates = [node for node in dict.fromkeys([*trusted, *sorted(times)]) if node in times]
+    choices = []
+    for reference in candidates[:_MAX_CANDIDATES]:
+        skews = list(_skews_from(reference, times, events))
+        if not skews:
+            return []
+        choices.append(skews)
+    return min(choices, key=len, default=[])
+
+
+def _shared_messages(events: Sequence[Event]) -> dict[str, _Times]:
+    times: dict[str, _Times] = defaultdict(lambda: defaultdict(list))
+    for event in sorted([event for event in events if event.kind in _SHARED_KINDS], key=untimed_first):
+        if event.writer and event.time_us is not None and (message := _message_of(event)):
+            earlier = times[event.writer][message]
+            if not earlier or event.time_us - earlier[-1] > ONE_MOMENT:
+                earlier.append(event.time_us)
+    return times
+
+
+def _message_of(event: Event) -> object:
+    """Return what identifies a message in the logs of all members; None if they do not log it together."""
+    if event.kind == "membership":
+        return (event.kind, event.value) if "new membership (" in event.text else None
+    if event.kind == "cib-diff":
+        return (event.kind, event.value) if "@epoch=" in event.text else None
+    return event.kind, event.program, event.node, event.resource, event.value
+
+
+def _skews_from(reference: str, times: dict[str, _Times], events: Sequence[Event]) -> Iterator[ClockSkew]:
+    for node in sorted(times.keys() - {reference}):
+        samples = sorted(_samples(times[node], times[reference]))
+        lasting = sorted(later.behind_us for earlier, later in pairwise(samples) if _confirms_skew(earlier, later))
+        if not lasting:
+            continue
+        behind_us = lasting[len(lasting) // 2]
+        first_us, last_us = samples[0].time_us, samples[-1].time_us
+        is_correctable = (
+            abs(behind_us) <= LARGE_CLOCK_SKEW
+            and _is_constant(samples, behind_us)
+            and not _may_have_changed(events, node, first_us, last_us)
+            and not _may_have_changed(events, reference, first_us + behind_us, last_us + behind_us)
+        )
+        yield ClockSkew(node, reference, round(behind_us / SECOND) * SECOND, is_correctable)
+
+
+def _samples(own: _Times, reference: _Times) -> Iterator[_Sample]:
+    for message, times in own.items():
+        if len(times) == len(reference.get(message, ())):  # so that their order pairs them, without a clock
+            for own_us, reference_us in zip(times, reference[message], strict=True):
+                if abs(reference_us - own_us) < ZONE_STEP:
+                    yield _Sample(own_us, reference_us - own_us)
+
+
+def _confirms_skew(earlier: _Sample, later: _Sample) -> bool:
+    """Say whether two separate moments show the same skew.  A single one may show only that a node was slow."""
+    is_same = abs(later.behind_us - earlier.behind_us) <= ROUNDING
+    return is_same and abs(later.behind_us) > CLOCK_SKEW and later.time_us - earlier.time_us > ONE_MOMENT
+
+
+def _is_constant(samples: Sequence[_Sample], behind_us: int) -> bool:
+    agree = [abs(sample.behind_us - behind_us) <= ROUNDING for sample in samples]
+    return agree[0] and agree[-1] and sum(agree) >= _MIN_AGREEMENT * len(agree)
+
+
+def _may_have_changed(events: Sequence[Event], node: str, first_us: int, last_us: int) -> bool:
+    """Say whether a node also worked beyond a restart or a step of its clock, where no sample reaches."""
+    changes = known_times(event for event in events if event.kind in _CLOCK_MAY_CHANGE and event.writer == node)
+    work = known_times(event for event in events if event.kind in _AT_WORK and event.writer == node)
+    begin_us, end_us = min(work, default=first_us), max(work, default=last_us)
+    return any(begin_us < time_us <= first_us or last_us + ONE_MOMENT < time_us < end_us for time_us in changes)

@@ -1,0 +1,123 @@
+"""Coarse timestamps, skewed clocks and summer time change neither the order of events nor the downtime."""
+
+import os
+import re
+from datetime import datetime, timedelta
+
+import pytest
+from click.testing import CliRunner
+
+from ha_report.commands.main import main
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.times import SECOND, instant
+from tests.support.cluster_data import copied, data_of
+from tests.support.paths import ROOT
+
+CONTROLLER = "pacemaker-controld[9]: notice:"
+STARTED = f"{CONTROLLER} Result of start operation for web on red: ok"
+FAILED = f"{CONTROLLER} Result of monitor operation for web on red: not running"
+
+
+@pytest.fixture
+def morning():
+    """The logs of a crash of node01, and of a later failure of a service."""
+    with copied(ROOT / "ha_report/demo/morning") as folder:
+        for path in [*folder.rglob("*.*")]:
+            if path.suffix != ".log":
+                path.unlink()
+        yield folder
+
+
+def run(*arguments):
+    result = CliRunner().invoke(main, list(map(str, arguments)), catch_exceptions=False)
+    assert result.exit_code == 0, result.output
+    return " ".join(result.output.split())
+
+
+def troubles(data):
+    return [[(fact.kind, fact.how) for fact in incident.troubles] for incident in incidents_of(data)]
+
+
+def shift_clock(folder, seconds, since="00:00:00"):
+    def shifted(match):
+        time = datetime.fromisoformat(f"2026-01-01 {match[0]}") + timedelta(seconds=seconds)
+        return f"{time:%H:%M:%S}" if match[0] >= since else match[0]
+
+    for log in folder.glob("*.log"):
+        log.write_text(re.sub(r"13:\d\d:\d\d", shifted, log.read_text()))
+
+
+def test_a_syslog_in_whole_seconds_does_not_put_the_fencing_before_the_loss(morning):
+    with data_of(morning) as data:
+        expected = troubles(data)
+    for log in morning.glob("*/journal.log"):
+        log.write_text(re.sub(r"(?m)^(\S{19})\.\d+", r"\1", log.read_text()))
+    with data_of(morning) as data:
+        assert troubles(data) == expected
+
+
+@pytest.mark.parametrize("seconds", [-40, 7])
+def test_a_constant_skew_changes_no_incident_and_no_downtime(morning, seconds):
+    with data_of(morning) as data:
+        expected = troubles(data), [incident.downtimes for incident in incidents_of(data)]
+    shift_clock(morning / "node02", seconds)
+    with data_of(morning) as data:
+        assert (troubles(data), [incident.downtimes for incident in incidents_of(data)]) == expected
+        assert data.clock_shifts == {"node02": -seconds * SECOND}
+        assert f"differ by {abs(seconds)} s" in data.caveats[-1]
+    assert "Members left: 1" in run("lines", morning, "--from", "2026-12-28T13:52:36Z", "--to", "2026-12-28T13:52:39Z")
+
+
+def test_a_skew_that_began_with_a_boot_is_named_but_not_corrected(morning):
+    shift_clock(morning / "node01", 30, since="13:52:40")
+    with data_of(morning) as data:
+        assert not data.clock_shifts
+        assert "differed by 30 s" in data.caveats[-1]
+
+
+@pytest.mark.parametrize(("before", "is_named"), [(STARTED, True), ("kernel: Linux version 6.1.0 (b@example)", False)])
+def test_a_step_of_the_clock_is_named_unless_it_follows_a_boot(tmp_path, before, is_named):
+    (tmp_path / "messages").write_text(
+        f"2026-05-04T10:00:00Z red {before}\n"
+        "2026-05-04T10:02:00Z red chronyd[7]: System clock was stepped by 90.000000 seconds\n"
+        f"2026-05-04T10:03:00Z red {FAILED}\n"
+    )
+    assert ("stepped by +90 s" in run("list", tmp_path)) is is_named
+
+
+def test_times_on_both_sides_of_a_change_to_summer_time_are_those_of_the_log(tmp_path):
+    log = tmp_path / "messages"
+    log.write_text(
+        "".join(
+            f"2026-03-{day}T09:15:{second}{offset} red {message}\n"
+            for day, offset in ((27, "+01:00"), (30, "+02:00"))
+            for second, message in (("00", STARTED), ("20", FAILED), ("30", STARTED))
+        )
+    )
+    listing = run("list", log)
+    assert "1 2026-03-27 09:15:" in listing
+    assert "2 2026-03-30 09:15:" in listing
+    assert "2026-03-27 09:15:20" in run("show", "--all", "--incident", "2026-03-27 09:15", log)
+    run("analyze", log, "-o", tmp_path / "report")
+    assert 'data-zone="UTC+02:00"' in (tmp_path / "report/index.html").read_text()
+
+
+def test_the_dummy_date_of_a_reproducible_archive_gives_no_year(tmp_path):
+    (tmp_path / "messages").write_text(f"May  4 10:00:00 red {FAILED}\n")
+    os.utime(tmp_path / "messages", (0, 0))
+    with data_of(tmp_path) as data:
+        assert instant(data.event_rows[0].time_us).year > 2020
+
+
+@pytest.mark.parametrize(("next_time", "is_dated"), [("10:00:01", True), ("11:00:00", False)])
+def test_an_undated_line_is_dated_by_close_neighbours(tmp_path, next_time, is_dated):
+    (tmp_path / "log").write_text(f"May  4 10:00:00 red {STARTED}\n{FAILED}\nMay  4 {next_time} red {STARTED}\n")
+    with data_of(tmp_path) as data:
+        times = {event.line: event.time_us for event in data.event_rows}
+    assert times[2] == (times[1] if is_dated else None)
+
+
+@pytest.mark.parametrize(("time", "runs"), [("13:52:10", False), ("13:57:30", False), ("13:53:00", True)])
+def test_why_does_not_say_that_a_resource_runs_during_its_outage(time, runs):
+    answer = run("why", ROOT / "ha_report/demo/morning", "shop", "--at", time, "--timezone", "UTC")
+    assert answer.startswith("shop runs on") is runs
