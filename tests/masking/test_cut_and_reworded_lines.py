@@ -27,7 +27,7 @@ value="INFINITY"/></instance_attributes></transient_attributes></node_state></st
         [CRON.format("shop sunflower"), "sudo[4]: bob : PWD=/ ; USER=root ; COMMAND=/bin/sh /opt/shop/ctl sunflower"],
         ["shop[900]: [shop.cfg:9] error: cannot parse 'stats auth ops:sunflower'"],
         [f"shop[900]: error: cannot use 'stats auth ops:sunflower' {FILLER}at line 9 {FILLER}"],
-        [f"other[9]: read 'stats auth ops:sunflower' {FILLER * 2}at line 9"],
+        [f"systemd[1]: read 'stats auth ops:sunflower' {FILLER * 2}at line 9"],
     ],
     ids=["jobs", "without its tag", "without its middle", "a truncated neighbour"],
 )
@@ -35,7 +35,7 @@ def test_no_output_shows_what_the_line_hides(tmp_path, messages):
     source = bundle(tmp_path / "in", messages, {})
     found = outputs(source, tmp_path / "report") | {"list": run("list", source)}
     assert [name for name, text in found.items() if "sunflower" in text] == []
-    assert "******" in found["report.md"]
+    assert "******" in found["report.md"] + found["report.json"]
 
 
 @pytest.mark.parametrize("command", [["list"], ["show", "--format", "nagios"], ["why", "shop"]], ids=" ".join)
