@@ -232,6 +232,7 @@ WIDEST_RANGE = 300 * SECOND  # if the bounds of a duration are further apart, on
 SAR_REACH = 3 * 3600 * SECOND
 RECORDER_REACH = 20 * 60 * SECOND
 SAR_DAY = 25 * 3600 * SECOND  # a daily report ends with the first sample of the next day
+LONGEST_BLIP = 5 * SECOND  # healthy nodes are busy for so long
 COARSE_INTERVAL = 30 * SECOND  # an average over so long can hide a stall that costs a node its membership
 
 # The recorder, and timeouts.

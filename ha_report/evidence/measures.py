@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.model.metrics import MEASURES, Metric
 from ha_report.cluster.nodes.metric_series import series_around
-from ha_report.cluster.time_tolerances import COARSE_INTERVAL
+from ha_report.cluster.time_tolerances import COARSE_INTERVAL, LONGEST_BLIP
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -38,11 +38,17 @@ class Comparison(NamedTuple):
     @property
     def is_unusual(self) -> bool:
         """Whether the peak is high enough to matter, and far above the usual value."""
-        if self.usual is None or self.weight < 1:
+        if self.usual is None or self.weight < 1 or self._is_blip():
             return False
         if MEASURES[self.peak.measure].unit == "%" and self.peak.value >= self.usual + _FAR_PERCENTAGE_POINTS:
             return True
         return self.peak.value >= self.usual * _FAR_FACTOR
+
+    def _is_blip(self) -> bool:
+        """Say whether a mean was only moderately high, and only for a few seconds."""
+        measure = MEASURES[self.peak.measure]
+        high_us = sum(_length_us(sample) for sample in self.during if sample.value >= measure.notable)
+        return measure.is_mean and self.weight < _FAR_FACTOR and high_us < LONGEST_BLIP
 
 
 def is_stall(trouble: Trouble) -> bool:

@@ -2,6 +2,7 @@
 
 import lzma
 import shutil
+from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -81,3 +82,11 @@ def test_the_frame_has_each_sample_of_an_archive_once(tmp_path, files):
 def test_without_samples_the_frame_is_empty(tmp_path):
     (tmp_path / "messages").write_text(TIMEOUT)
     assert ha_report.load(tmp_path).metrics["value"].empty
+
+
+def test_the_samples_of_the_recorder_are_charted_but_a_blip_is_no_clue(tmp_path):
+    sample = Path(ha_report.__file__).parent / "demo/timeout"
+    assert ha_report.load(sample).metrics.query("node == 'node01' and measure == 'steal'")["value"].max() > 5
+    CliRunner().invoke(main, ["analyze", str(sample), "-o", str(tmp_path / "out")], catch_exceptions=False)
+    assert "CPU steal<br>" in (tmp_path / "out/index.html").read_text()
+    assert "CPU steal" not in (tmp_path / "out/report.json").read_text()
