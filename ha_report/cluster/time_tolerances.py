@@ -96,7 +96,7 @@ JOB_TO_MONITOR = 30 * SECOND  # a monitor that fails later than this after a job
 # Incidents
 
 SETTLED = 30 * SECOND  # after this time with its services running, the cluster's next trouble is a new incident
-REPEATS_APART = 300 * SECOND  # at most between the failures of a series that is one incident
+SERIES_APART = 300 * SECOND  # at most between the failures of a series
 NEAR_INCIDENT = 1800 * SECOND  # people remember the time of an incident no better than this
 
 # Outputs

@@ -65,7 +65,7 @@ def _quorum_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
     """Yield a past loss of quorum, if it made nodes stop their services."""
     causes = {fact.follows for outage in incident.outages for fact in outage.facts}
     for fact in incident.facts:
-        if fact.kind is FactKind.NO_QUORUM and not fact.lasts and fact.id in causes:
+        if fact.kind is FactKind.NO_QUORUM and not fact.lasts and fact.id in causes and fact not in incident.troubles:
             yield link_of(LinkRole.RESPONSE, fact.begin, describe_start(data, [fact], None), [fact])
 
 
