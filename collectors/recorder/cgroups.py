@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from collectors.recorder.kernel_files import counter, read
-from collectors.recorder.mounts import Mount
+from collectors.recorder.mounts import MountEntry
 
 _IO_LIMITS = (
     "io.max",
@@ -19,7 +19,7 @@ class Group(NamedTuple):
     folder: str
 
 
-def groups_of(membership: str, controller: str, mounts: Sequence[Mount]) -> Iterator[Group]:
+def groups_of(membership: str, controller: str, mounts: Sequence[MountEntry]) -> Iterator[Group]:
     """Yield a process's group for a controller, then those above it; `membership` is the text of /proc/PID/cgroup."""
     lines = [line.split(":", 2) for line in membership.split("\n") if line]
     paths = {name: path for _, names, path in lines for name in names.split(",")}
@@ -42,7 +42,7 @@ def throttled_s(group: Group) -> float:
     return counter(text, "throttled_usec ") / 1e6 + counter(text, "throttled_time ") / 1e9
 
 
-def limit_hits(membership: str, mounts: Sequence[Mount]) -> dict[tuple[str, Group], int]:
+def limit_hits(membership: str, mounts: Sequence[MountEntry]) -> dict[tuple[str, Group], int]:
     """Return counters that grow while a limit acts on a process, by the limit and its group."""
     hits = {
         ("cpu", group): counter(read(f"{group.folder}/cpu.stat"), "nr_throttled ")
@@ -55,7 +55,7 @@ def limit_hits(membership: str, mounts: Sequence[Mount]) -> dict[tuple[str, Grou
     return hits
 
 
-def io_limited_group(membership: str, mounts: Sequence[Mount]) -> str:
+def io_limited_group(membership: str, mounts: Sequence[MountEntry]) -> str:
     """Return the group that limits the I/O of a process, if any.  No counter says whether the limit is reached."""
     groups = groups_of(membership, "blkio", mounts)
     return next(
@@ -63,7 +63,7 @@ def io_limited_group(membership: str, mounts: Sequence[Mount]) -> str:
     )
 
 
-def is_frozen(membership: str, mounts: Sequence[Mount]) -> bool:
+def is_frozen(membership: str, mounts: Sequence[MountEntry]) -> bool:
     """Say whether the group of a process is frozen."""
     return any(
         counter(read(f"{group.folder}/cgroup.events"), "frozen ") or read(f"{group.folder}/freezer.state") == "FROZEN\n"
@@ -72,7 +72,7 @@ def is_frozen(membership: str, mounts: Sequence[Mount]) -> bool:
     )
 
 
-def members_of(membership: str, mounts: Sequence[Mount]) -> list[int]:
+def members_of(membership: str, mounts: Sequence[MountEntry]) -> list[int]:
     """Return the processes that share a unit with a process."""
     for controller in ("name=systemd", "unified"):
         for group in groups_of(membership, controller, mounts):

@@ -80,7 +80,7 @@ def counter(text: str, name: str) -> int:
     return int(word[0]) if word and word[0].isdigit() else 0
 
 
-class Task:
+class BackgroundTask:
     """Work that runs in a thread, so that a blocked read stops neither the caller nor the next run."""
 
     def __init__(self, work: Callable[[], None]) -> None:

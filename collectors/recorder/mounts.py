@@ -18,7 +18,7 @@ _FILE_SYSTEMS = (
 _WITHOUT_STORAGE = frozenset("proc sysfs tmpfs devtmpfs devpts cgroup cgroup2 fusectl nfsd".split())
 
 
-class Mount(NamedTuple):
+class MountEntry(NamedTuple):
     """A line of mountinfo."""
 
     point: str
@@ -28,17 +28,17 @@ class Mount(NamedTuple):
     options: str
 
 
-def mounts_of(pid: int) -> list[Mount]:
+def mounts_of(pid: int) -> list[MountEntry]:
     """Return the mounts that a process sees."""
     mounts = []
     for row in rows(f"/proc/{pid}/mountinfo"):
         words = [re.sub(r"\\([0-7]{3})", lambda code: chr(int(code[1], 8)), word) for word in row]
         tail = words[words.index("-") + 1 :]
-        mounts.append(Mount(words[4], words[3], tail[0], tail[1], tail[-1]))
+        mounts.append(MountEntry(words[4], words[3], tail[0], tail[1], tail[-1]))
     return mounts
 
 
-def mount_of(path: str, mounts: Sequence[Mount]) -> Mount | None:
+def mount_of(path: str, mounts: Sequence[MountEntry]) -> MountEntry | None:
     """Return the mount that a path lies on, by its name alone."""
     above = [mount for mount in reversed(mounts) if f"{path}/".startswith(mount.point.rstrip("/") + "/")]
     return max(above, key=lambda mount: len(mount.point), default=None)
@@ -49,7 +49,7 @@ def types_of_channel(channel: str) -> tuple[str, ...]:
     return next((types for pattern, types in _FILE_SYSTEMS if re.search(pattern, channel)), ())
 
 
-def infer_mount(channel: str, hints: Iterable[Sequence[str]], mounts: Sequence[Mount]) -> Mount | None:
+def infer_mount(channel: str, hints: Iterable[Sequence[str]], mounts: Sequence[MountEntry]) -> MountEntry | None:
     """Return the only mount that fits a wait channel and the first useful list of paths; None if several or none do."""
     if types := types_of_channel(channel):
         fitting = {mount for mount in mounts if mount.type.startswith(types)}

@@ -7,7 +7,7 @@ import time
 
 from collectors.recorder import cgroups
 from collectors.recorder.daemons import Daemons
-from collectors.recorder.kernel_files import Task, read
+from collectors.recorder.kernel_files import BackgroundTask, read
 from collectors.recorder.measures import TopUsers, measures_between, read_counters
 from collectors.recorder.mounts import mounts_of
 from collectors.recorder.operations import Operations
@@ -63,7 +63,7 @@ def _tick(store: Store) -> None:
     lateness = Lateness(next((group for group in groups if group.name == UNIT), None))
     daemons, top_users = Daemons(), TopUsers(store.write)
     operations = Operations(daemons, store.write)
-    check, search = Task(operations.check), Task(top_users.search)
+    check, search = BackgroundTask(operations.check), BackgroundTask(top_users.search)
     counters = read_counters()
     while not store.is_removed:
         check.start()

@@ -29,7 +29,7 @@ class Socket(NamedTuple):
     peers: tuple[int, ...] = ()  # of a Unix socket: its peer, or the clients that a listener has not accepted
 
 
-class Connection(NamedTuple):
+class ClientConnection(NamedTuple):
     """An outgoing connection."""
 
     wait: str  # "connect", "queue", "peer" or "server"
@@ -58,25 +58,25 @@ class Sockets:
         """Say whether one of these sockets listens."""
         return any(row.inode in inodes for row in self._listeners)
 
-    def connection(self, inode: int) -> Connection | None:
+    def connection(self, inode: int) -> ClientConnection | None:
         """Return where a socket leads; None unless it is a client's."""
         own = self._by_inode.get(inode)
         if own is None or own.state not in (_ESTABLISHED, _SYN_SENT):
             return None
         return self._unix_connection(own) if own.protocol == "unix" else self._internet_connection(own)
 
-    def _unix_connection(self, own: Socket) -> Connection | None:
+    def _unix_connection(self, own: Socket) -> ClientConnection | None:
         for listener in self._listeners:
             if own.inode in listener.peers:
-                return Connection("queue", "unix", listener.local, listener.inode, len(listener.peers))
+                return ClientConnection("queue", "unix", listener.local, listener.inode, len(listener.peers))
         server = self._by_inode.get(own.peers[0]) if own.peers else None
         if server is None or not any(row.local == server.local for row in self._listeners):
             return None
         others = (peer for row in self._all if row.local == server.local and row is not server for peer in row.peers)
-        return Connection("server", "unix", server.local, server.inode, other_clients=tuple(others))
+        return ClientConnection("server", "unix", server.local, server.inode, other_clients=tuple(others))
 
-    def _internet_connection(self, own: Socket) -> Connection | None:
-        remote = Connection("peer", own.protocol, _address(own.remote), retransmits=own.retransmits)
+    def _internet_connection(self, own: Socket) -> ClientConnection | None:
+        remote = ClientConnection("peer", own.protocol, _address(own.remote), retransmits=own.retransmits)
         is_local = own.local[:-5] == own.remote[:-5] or remote.address.startswith("127.")
         if own.protocol == "udp":
             bound = (row for row in self._all if is_local and row.protocol == "udp" and _serves(row, own.remote))

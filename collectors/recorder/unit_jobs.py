@@ -11,7 +11,7 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from collectors.recorder import cgroups
-from collectors.recorder.mounts import Mount
+from collectors.recorder.mounts import MountEntry
 from collectors.recorder.processes import oldest_first, uptime_s
 
 RUNTIME_UNITS = "/run/systemd/system"
@@ -73,7 +73,7 @@ class UnitJobs:
         return ""
 
 
-def processes_of_job(unit: str, mounts: Sequence[Mount]) -> tuple[str, list[int]]:
+def processes_of_job(unit: str, mounts: Sequence[MountEntry]) -> tuple[str, list[int]]:
     """Return a unit's state, and what its job waits for: a command such as ExecStop, the main process, or the rest."""
     properties = _properties(unit, "SubState,ControlPID,MainPID,ControlGroup")
     pids = [pid for name in ("ControlPID", "MainPID") if (pid := int(properties.get(name, 0)))][:1]

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from collectors.recorder import cgroups
 from collectors.recorder.kernel_files import counter, link, read, rows
-from collectors.recorder.mounts import Mount, infer_mount, mount_of, mounts_of, types_of_channel
+from collectors.recorder.mounts import MountEntry, infer_mount, mount_of, mounts_of, types_of_channel
 from collectors.recorder.processes import (
     Process,
     arguments_of,
@@ -52,7 +52,7 @@ class WaitFinder:
         self._measured = 0
 
     @cached_property
-    def mounts(self) -> list[Mount]:
+    def mounts(self) -> list[MountEntry]:
         """The recorder's own mounts, by which it finds the control groups."""
         return mounts_of(os.getpid())
 

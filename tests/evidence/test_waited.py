@@ -194,3 +194,15 @@ def test_a_longer_timeout_is_for_what_is_usually_slow_and_otherwise_the_recorder
     )
     text = show(log=[STARTED, good, TIMED_OUT])
     assert ("raise its timeout" in text, "watch on --record" in text) == (is_advised, not is_advised)
+
+
+def test_a_failed_fencing_has_what_its_agent_waited_for(show):
+    log = [
+        logged(0, "pacemakerd[1]:  notice: Starting Pacemaker 2.1.5"),
+        logged(120, "pacemaker-fenced[8]:  warning: fence_ipmilan_reboot_1[5] timed out after 20000ms"),
+        logged(120, "pacemaker-fenced[8]:  error: Operation 'reboot' [5] targeting blue using bmc could not be executed: Timed Out (Fence agent did not complete within 20s)"),
+        logged(120, "pacemaker-fenced[8]:  warning: Operation 'reboot' targeting blue by red for pacemaker-controld.9@red: Timer expired"),
+    ]  # fmt: skip
+    records = record(*looks("wait=peer object=10.0.0.9:623", heading="by=fencer agent=fence_ipmilan"))
+    text = show(records, log, **{"red/crm.txt": ["primitive bmc stonith:fence_ipmilan"]})
+    assert "fence_ipmilan waited for an answer from 10.0.0.9:623" in text

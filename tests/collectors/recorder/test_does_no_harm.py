@@ -110,7 +110,7 @@ def test_a_blocked_read_holds_up_one_run_only(tmp_path, monkeypatch):
     monkeypatch.setattr(kernel_files, "BLOCKED_S", 0.05)
     os.mkfifo(path := tmp_path / "cmdline")
     finished = threading.Event()
-    task = kernel_files.Task(lambda: (kernel_files.read(str(path)), finished.set()))
+    task = kernel_files.BackgroundTask(lambda: (kernel_files.read(str(path)), finished.set()))
     assert any(task.start() or finished.wait(0.02) for _ in range(1000))
     assert list(kernel_files.blocked_reads().values()) == [str(path)]
     path.write_text("")

@@ -12,7 +12,7 @@ import pytest
 from collectors.recorder import cgroups
 from collectors.recorder.look import process_lines
 from collectors.recorder.measures import measures_between, read_counters
-from collectors.recorder.mounts import Mount, infer_mount
+from collectors.recorder.mounts import MountEntry, infer_mount
 from collectors.recorder.waits import WaitFinder
 from ha_report.cluster.nodes.recorder_lines import parse_records
 
@@ -96,7 +96,7 @@ def test_work_and_sleep_are_told_apart(start):
 )
 def test_a_mount_is_named_only_if_no_other_fits(channel, paths, expected):
     mounts = [
-        Mount(point, "/", kind, "", "")
+        MountEntry(point, "/", kind, "", "")
         for point, kind in {"/": "xfs", "/a": "nfs", "/b": "nfs4", "/f": "fuse.x"}.items()
     ]
     found = infer_mount(channel, [paths], mounts)
@@ -124,7 +124,7 @@ def test_limits_of_a_group_above_count_in_both_versions(tmp_path, kind, controll
     (tmp_path / "apps/db").mkdir(parents=True)
     for name, text in files.items():
         (tmp_path / "apps" / name).write_text(text)
-    place = f"0:{controllers}:/apps/db\n", [Mount(str(tmp_path), "/", kind, "", controllers)]
+    place = f"0:{controllers}:/apps/db\n", [MountEntry(str(tmp_path), "/", kind, "", controllers)]
     hits = {(limit, group.name): count for (limit, group), count in cgroups.limit_hits(*place).items() if count}
     assert hits == {("cpu", "apps"): 3, ("memory", "apps"): 7}
     assert cgroups.io_limited_group(*place) == "apps"

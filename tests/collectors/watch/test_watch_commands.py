@@ -21,11 +21,11 @@ def home(tmp_path, monkeypatch):
 
 def test_an_empty_list_says_whether_it_is_switched_on(home):
     assert (
-        CliRunner().invoke(watch, ["list"]).output
+        CliRunner().invoke(watch, ["list"]).stdout
         == "Automatic collection is off. To enable it, run: ha-report watch on\n"
     )
     home.mkdir()
-    assert CliRunner().invoke(watch, ["list"]).output == "Nothing has failed since automatic collection was enabled.\n"
+    assert CliRunner().invoke(watch, ["list"]).stdout == "Nothing has failed since automatic collection was enabled.\n"
 
 
 def test_the_latest_bundle_is_listed_last(home):
@@ -33,7 +33,7 @@ def test_the_latest_bundle_is_listed_last(home):
     for folder in folders:
         folder.mkdir(parents=True)
         Manifest("1", None, NOW, NOW, NOW).save(folder)
-    assert CliRunner().invoke(watch, ["list"]).output.splitlines() == sorted(map(str, folders))
+    assert CliRunner().invoke(watch, ["list"]).stdout.splitlines() == sorted(map(str, folders))
 
 
 def test_a_failure_after_it_was_switched_off_gathers_nothing(home):
