@@ -46,6 +46,7 @@ class Trouble:
     named: Mapping[str, str] = field(default_factory=dict)  # its parameters, and values for the texts of symptoms
     lasts: bool | None = None  # whether it is ongoing at the end of the files; None: unknown
     failure: Failure | None = None  # if an operation failed
+    answered_us: int | None = None  # when a fence device first reported its failure
 
     @property
     def operation(self) -> str | None:

@@ -206,3 +206,10 @@ def test_a_failed_fencing_has_what_its_agent_waited_for(show):
     records = record(*looks("wait=peer object=10.0.0.9:623", heading="by=fencer agent=fence_ipmilan"))
     text = show(records, log, **{"red/crm.txt": ["primitive bmc stonith:fence_ipmilan"]})
     assert "fence_ipmilan waited for an answer from 10.0.0.9:623" in text
+
+
+def test_the_trouble_of_an_earlier_boot_is_not_that_of_a_reset(show):
+    earlier = [*ticks(92, 104, "corosync=stopped"), (106, "start uptime=1")]
+    boot = [logged(111, "app[3]: working"), logged(114, "kernel: Linux version 6.1.0-13-amd64 (gcc)")]
+    text = show(record(*earlier, *ticks(108, 110), (116, "start uptime=2")), [STARTED, *boot], **LOSS)
+    assert "ended abruptly" in text

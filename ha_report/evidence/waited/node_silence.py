@@ -52,7 +52,7 @@ def silence_of(data: ClusterData, trouble: Trouble) -> NodeSilence | None:
     before = records_between(
         data, node, since_us - LONGEST_TOKEN, noticed_us + RECORDER_TICKS, "sample", "start", "stop"
     )
-    samples = _until_restart(before, since_us)
+    samples = _until_restart(before, trouble.boot_end.boot.time_us - CLOCK_SKEW if trouble.boot_end else since_us)
     if not samples:
         return None
     recent = [sample for sample in samples if sample.time_us >= since_us]
@@ -104,14 +104,16 @@ def _starts(data: ClusterData, node: str) -> dict[RecorderLine, RecorderLine]:
     return starts
 
 
-def _until_restart(lines: Sequence[RecorderLine], since_us: int) -> list[RecorderLine]:
+def _until_restart(lines: Sequence[RecorderLine], time_us: int) -> list[RecorderLine]:
     """Return the samples of the recorder that ran at a time: a node can be back before the others miss it."""
     samples = []
     for line in lines:
         if line.kind == "sample":
             samples.append(line)
-        elif line.time_us >= since_us:
+        elif line.time_us >= time_us:
             break
+        else:
+            samples = []
     return samples
 
 

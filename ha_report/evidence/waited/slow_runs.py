@@ -131,7 +131,7 @@ def _run_index(data: ClusterData, node: str | None) -> TimeIndex[SlowRun]:
 @per_cluster
 def wait_of_trouble(data: ClusterData, trouble: Trouble) -> LastingWait | None:
     """Return what the failed run waited for; for a lost node, what its corosync did."""
-    time_us = trouble.time_us or min((event.time_us for event in trouble.reports if event.time_us), default=None)
+    time_us = trouble.time_us or trouble.answered_us
     if time_us is None:
         return None
     runs = list(_run_index(data, trouble.node).overlapping(time_us, time_us))

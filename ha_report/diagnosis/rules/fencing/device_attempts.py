@@ -3,6 +3,7 @@
 With fencing levels, the cluster tries several devices in turn.
 """
 
+from dataclasses import replace
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -94,6 +95,9 @@ def _attempt(
     trouble = from_failures.trouble_of_fencing(data, lines, device, writer, fencing.node, reasons)
     if not (has_device_error(data, trouble) or device_failures or timed_out):
         trouble = from_failures.trouble_of_fencing(data, give_up_events(data, fencing), device, writer, fencing.node)
+    trouble = replace(
+        trouble, answered_us=min((line.time_us for line in answers or lines if line.time_us), default=None)
+    )
     return DeviceAttempt(fencing, device, answers, failures=device_failures, trouble=trouble, timed_out=timed_out)
 
 
