@@ -73,7 +73,7 @@ def records_of(data: ClusterData, node: str | None) -> list[RecorderLine]:
         if file.node == node and (path := data.quotes.path_of(file.path)):
             with suppress(OSError, *DECOMPRESSION_ERRORS), open_decompressed(path) as stream:
                 lines = (line.decode("utf-8", "replace") for line in stream)
-                records += parse_records(lines, file.path)
+                records += parse_records(lines, file.path, data.clock_shifts.get(node or "", 0))
     return sorted(records, key=_TIME)
 
 

@@ -119,7 +119,10 @@ def _recorded_wait(data: ClusterData, row: pd.Series) -> tuple[str | None, list[
     """Return what the run in a row of durations waited for, and the lines that show it."""
     for run, slow in _recorded_runs(data):
         begin_us, end_us = slow.span
-        is_same = run[1:4] == (row["node"], row["resource"], row["operation"])
+        is_same = run[1:4] == (row["node"], row["resource"], row["operation"]) or run.source == (
+            row["file"],
+            row["line"],
+        )
         if (
             is_same
             and begin_us - 2 * TICK_S * SECOND <= row["time"].value // 1000 <= end_us
