@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
+from datetime import timedelta
 from pathlib import PurePosixPath
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -178,7 +179,7 @@ def _undated_ends(data: ClusterData, voice: Voice) -> Iterator[LogMessage]:
 def in_own_logs(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[LogMessage]:
     """Return all messages of a period in a service's own logs.  Some services write UTC there without saying so."""
     voice = voice_of(data, trouble)
-    for shift_us in dict.fromkeys((0, int(data.zone.utcoffset(None).total_seconds()) * SECOND)):
+    for shift_us in dict.fromkeys((0, int((data.zone.utcoffset(None) or timedelta(0)).total_seconds()) * SECOND)):
         shifted = TimeRange(period.begin_us - shift_us, period.end_us - shift_us)
         messages = service_messages(data, node, shifted, voice.has_log)
         if own := [message for message in messages if voice.has_log(message.origin or message.source.file)]:

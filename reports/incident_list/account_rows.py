@@ -1,7 +1,7 @@
 """An account as the rows that the terminal, the ticket and the postmortem print."""
 
 from collections.abc import Collection, Sequence
-from datetime import timezone
+from datetime import tzinfo
 from typing import NamedTuple
 
 from ha_report.incidents.account.model import AccountLink, LinkRole
@@ -93,5 +93,5 @@ def _is_on_screen(link: AccountLink, stated: set[str], headlines: Collection[str
     return link.title in headlines if link.title else stated.issuperset(link.statement.facts)
 
 
-def _clock(zone: timezone, *, is_dated: bool) -> TimeFormatter:
+def _clock(zone: tzinfo, *, is_dated: bool) -> TimeFormatter:
     return lambda time_us: TimeWord(time_us, dated=is_dated, zone=zone)

@@ -26,7 +26,7 @@ def on_one_clock(readings: Readings) -> Readings:
     skews = clock_skews(readings.events, _nearest_to_collector(readings))
     skews = [skew if _has_own_logs(readings, skew.node) else skew._replace(is_correctable=False) for skew in skews]
     if shifts := {skew.node: skew.behind_us for skew in skews if skew.is_correctable}:
-        readings = _shifted_readings(readings, {None: 0, **shifts})
+        readings = _shifted_readings(readings, dict(shifts.items()))
     caveats = [*map(_skew_caveat, skews), *_step_caveats(readings.events)]
     return replace(readings, caveats=[*readings.caveats, *caveats], clock_shifts=shifts)
 

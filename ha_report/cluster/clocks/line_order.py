@@ -54,7 +54,7 @@ def _exact_times(logs: Sequence[Sequence[Event]], seconds: set[int | None]) -> _
     """Return when each message was logged within one of `seconds`, by the last log that has it."""
     exact: dict[tuple[int, object], list[int]] = {}
     for log in logs:
-        in_log = defaultdict(list)
+        in_log: dict[tuple[int, object], list[int]] = defaultdict(list)
         for event in log:
             if event.time_us is not None and (second_us := event.time_us // SECOND * SECOND) in seconds:
                 in_log[second_us, _MESSAGE(event)].append(event.time_us)
