@@ -21,7 +21,7 @@ from ha_report.cluster.model.core import (
     base_name,
 )
 from ha_report.cluster.nodes.node_differences import NodeDifference
-from ha_report.facts.model import Fact
+from ha_report.facts.model import Fact, FactKind
 from ha_report.history.downtime import Downtime
 from ha_report.results.finding import Finding, Topic
 from ha_report.results.placement_answers import ClusterAnswers
@@ -253,7 +253,11 @@ class Report(Summary):
     def also_found(self) -> tuple[Finding, ...]:
         """The pressing findings, except those that are listed as other incidents."""
         listed = {id(self.findings[entry.finding]) for entry in self.other_incidents if entry.finding is not None}
-        pressing = (each for each in self.pressing_findings if each is not self.verdict.fault)
+        links = self.told_incident.account if self.told_incident else ()
+        told = {link.title for link in links if link.kind is FactKind.FENCING_NOTIFIED}  # the link says it all
+        pressing = (
+            each for each in self.pressing_findings if each is not self.verdict.fault and each.title not in told
+        )
         return tuple(each for each in pressing if each.claim.outages or id(each) not in listed)
 
     @property

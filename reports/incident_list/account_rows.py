@@ -4,6 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import tzinfo
 from typing import NamedTuple
 
+from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
@@ -83,14 +84,23 @@ def screen_rows(
     rows = []
     for link in main_links(links, most):
         row = account_row(link, clock)
-        rows.append(row._replace(text=short_title(link.title)) if link.title and link.title not in headlines else row)
+        rows.append(
+            row._replace(text=short_title(link.title))
+            if link.title and link.title not in headlines and _has_cause(link)
+            else row
+        )
     return rows
 
 
 def _is_on_screen(link: AccountLink, stated: set[str], headlines: Collection[str]) -> bool:
     if link.time.time_us is not None:
-        return False
+        return link.title in headlines and not _has_cause(link)
     return link.title in headlines if link.title else stated.issuperset(link.statement.facts)
+
+
+def _has_cause(link: AccountLink) -> bool:
+    """Say whether the title of a link can say more than its statement."""
+    return link.kind not in (None, FactKind.FENCING_NOTIFIED)
 
 
 def _clock(zone: tzinfo, *, is_dated: bool) -> TimeFormatter:
