@@ -46,7 +46,7 @@ _BY_SCHEDULER = {
         Phrase("its partition had no quorum, and no-quorum-policy calls for fencing"),
         Phrase("Find out why the other nodes were missing."),
     ),
-    "of resource failure(s)": FencingReason(
+    "resource failure(s)": FencingReason(
         Phrase("a resource had failed there"),
         Phrase("Read that node's logs for the operation that failed just before, most often a stop."),
     ),

@@ -15,10 +15,7 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.times import SECOND, microseconds
 
 _FAILED_THERE = " failed there"
-_ANY_RESOURCE = (
-    "resource failure",
-    "of resource failure",
-)  # the reason in Pacemaker before 1.1.17, which names no resource
+_ANY_RESOURCE = "resource failure"  # the reason in Pacemaker before 1.1.17, which names no resource
 
 
 def decision_to_fence(data: ClusterData, failure: Failure) -> Event | None:
