@@ -179,7 +179,7 @@ def _key(process: RecorderLine) -> tuple[str, str]:
 
 def _chain(look: Look, process: RecorderLine) -> Iterator[RecorderLine]:
     """Yield a process, and then each blocker that waits in turn, by itself or through all of its children."""
-    seen = set()
+    seen: set[RecorderLine] = set()
     while process not in seen and len(seen) < _MAX_CHAIN:
         seen.add(process)
         yield process
