@@ -24,6 +24,8 @@ def cited_places(report: Report, logs: Collection[str]) -> list[Source]:
         places += (Source(line.file, line.line) for line in verdict.evidence)
     places += (row.source for row in report.quoted_rows)
     places += (step.source for step in report.story if step.source)
+    for entry in filter(None, (report.told_incident, *(tab.entry for tab in report.tabs))):
+        places += (source for link in entry.account for source in link.statement.sources[:1] if source.file in logs)
     for finding in report.findings_below:
         if finding.observed:
             parts = (part for labelled in parts_beside_proof(finding, report) for part in labelled.parts)

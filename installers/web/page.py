@@ -54,7 +54,7 @@ def render(scratch: Path, version: str) -> str:
         pyodide_version=json.loads((pyodide / "package.json").read_text(encoding="utf-8"))["version"],
         settings={"limitGB": LIMIT_GB, "sample": SAMPLE, "words": translations},
         styles=[load_asset("page.css"), _asset(HERE / "drop.css")],
-        scripts=[_asset(HERE / "scripts" / name) for name in SCRIPTS],
+        scripts=[load_asset("menus.js"), *(_asset(HERE / "scripts" / name) for name in SCRIPTS)],
         # A frame inherits the policy of its page, which therefore has to allow what reports contain.
         report_styles=[load_asset(path.name) for path in sorted(TEMPLATES.glob("styles/*.css"))],
         report_scripts=[load_asset(path.name) for path in sorted(TEMPLATES.glob("scripts/*.js"))],

@@ -18,20 +18,20 @@ from ha_report.cluster.model.core import Source, base_name
 from ha_report.results.finding import Finding, Topic
 from ha_report.times import local
 from reports.content.differences_table import differences_table
-from reports.content.excerpts import shortened_story
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import parts_beside_proof
 from reports.findings.labelled_parts import certainty_label, further_reading, short_title
 from reports.findings.remedy_steps import group_under_headings, has_shell_alternatives, numbered_steps, remedy_steps
+from reports.html.account_picture import parts_beside_picture, picture_of
 from reports.html.embedded_data import data_block, report_blocks
 from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
 from reports.html.incident_strip import shown_period, strip_marks, ticket_of
 from reports.html.markup import event_table_rows, highlight_words, number_html, path_printer, time_element
+from reports.html.page_story import incidents_of_steps, story_parts
 from reports.html.placement_table import PlacementTable
-from reports.incident_list.account_rows import screen_rows
-from reports.incident_list.entry_texts import downtime_text, notable_recovery_rows, services_text
+from reports.incident_list.entry_texts import downtime_text, services_text
 from reports.markdown import ticket
 from reports.postmortem.as_markdown import text_of
 from reports.text.formatting import (
@@ -49,12 +49,12 @@ from reports.timeline.svg import SvgWriter
 
 STYLES = (
     "page.css", "answer.css", "incidents.css", "cards.css", "cluster.css", "tables.css", "logs.css", "files.css", "keys.css",
-    "story.css", "evidence.css", "timeline_marks.css",
-    "timeline_density.css", "timeline_bars.css", "timeline_lanes.css", "timeline_details.css", "timeline_moment.css", "metrics.css", "why.css", "sections.css", "print.css", "paper.css",
+    "account.css", "story.css", "evidence.css", "timeline_marks.css",
+    "timeline_density.css", "timeline_bars.css", "timeline_lanes.css", "timeline_details.css", "timeline_moment.css", "metrics.css", "why.css", "sections.css", "panel.css", "print.css", "paper.css",
 )  # fmt: skip
 # In this order: the first one makes `haReport`, which holds what the scripts share.
 SCRIPTS = (
-    "page_data.js", "address.js", "folds.js", "copy.js", "tables.js", "story.js", "time_links.js", "keys.js", "download.js",
+    "page_data.js", "address.js", "folds.js", "menus.js", "panel.js", "copy.js", "tables.js", "story.js", "time_links.js", "keys.js", "download.js",
     "timeline_axis.js", "timeline_lanes.js", "timeline_view.js", "timeline_details.js", "timeline_scope.js",
     "timeline_state.js", "timeline_moment.js", "timeline.js",
     "logs_data.js", "logs_search.js", "logs_rows.js", "logs_list.js", "logs_filters.js", "logs_context.js", "logs.js",
@@ -65,7 +65,6 @@ MAX_ROWS = 1_000  # of a plain table
 MAX_FINDINGS = 60  # with a card of their own
 MAX_UNFOLDED_EVENTS = 12  # events: a table as short as this needs no folding
 MAX_CARDS = 12  # of nodes, that are shown without unfolding
-LONGEST_STORY = 14  # steps that are shown without unfolding
 
 
 class FindingsBelow(NamedTuple):
@@ -104,7 +103,8 @@ def render(
         report=report,
         shell_switch=shell_switch_section(report),
         dated=common_day(report.window) is None,
-        story=shortened_story(report.story, LONGEST_STORY),
+        story=story_parts(report),
+        incidents_of_step=incidents_of_steps(report),
         blocks=blocks,
         logs=logs,
         markdown=as_markdown,
@@ -112,8 +112,8 @@ def render(
         ticket_of=partial(ticket_of, report, language),
         strip=strip_marks(report) if report.tabs else [],
         shown_period=partial(shown_period, report),
-        account_rows=screen_rows,
-        recovery_rows=notable_recovery_rows,
+        picture_of=partial(picture_of, report),
+        parts_beside_picture=partial(parts_beside_picture, report),
         downtime_text=downtime_text,
         services_text=services_text,
         offset_ms=int(offset.total_seconds() * 1000),

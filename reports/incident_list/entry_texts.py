@@ -46,13 +46,18 @@ def services_text(entry: IncidentEntry) -> str:
 
 def phase_texts(course: RecoveryCourse) -> list[str]:
     """Return each phase of a second or more with its length; nothing if the logs explain none."""
+    return list(phase_texts_by_kind(course).values())
+
+
+def phase_texts_by_kind(course: RecoveryCourse) -> dict[PhaseKind, str]:
+    """Return the texts of `phase_texts`, each under its phase."""
     notable = {kind: length for kind, length in course.phases if length.latest_us and length.latest_us >= SECOND}
     if notable.keys() <= {PhaseKind.UNKNOWN}:
-        return []
-    return [
-        Phrase("{length} {phase}", length=length_text(length), phase=_PHASE_NAMES[kind])
+        return {}
+    return {
+        kind: Phrase("{length} {phase}", length=length_text(length), phase=_PHASE_NAMES[kind])
         for kind, length in notable.items()
-    ]
+    }
 
 
 def recovery_rows(course: RecoveryCourse) -> list[tuple[str, str]]:

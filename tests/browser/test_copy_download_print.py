@@ -35,6 +35,8 @@ def downloads(browser, tmp_path):
 
 
 def downloaded(browser, downloads, kind, name):
+    if kind != "png":
+        found(browser, "#exports summary")[0].click()
     found(browser, f"[data-download={kind}]")[0].click()
     for _ in range(400):
         if (downloads / name).exists() and not list(downloads.glob("*.crdownload")):

@@ -45,6 +45,21 @@ def test_the_state_and_the_logs_follow_the_tab(browser, address):
     assert any(text.startswith("13:51:") for text in lines_in_view(browser))
 
 
+def test_the_story_is_that_of_the_chosen_incident_up_to_its_recovery(browser, address):
+    opened(browser, address)
+    [second] = texts(browser, "#story")
+    assert "moved from node01 to node02 between 13:58" in second
+    assert "fenced" not in second
+    assert "13:55:" in texts(browser, "#timeline h2")[0]
+    found(browser, ".incidents a")[0].click()
+    [first] = texts(browser, "#story")
+    assert "node01 was fenced" in first
+    assert "13:58" not in first
+    assert "became the DC" not in first
+    found(browser, "#whole-story button")[0].send_keys(Keys.ENTER)
+    assert "13:58" in texts(browser, "#story")[0]
+
+
 def test_each_incident_has_its_own_ticket(browser, address):
     opened(browser, address)
     browser.execute_script(CATCH)

@@ -50,6 +50,79 @@ def test_a_citation_opens_its_line_among_its_neighbours_and_the_facts(browser, a
     assert {link[:6] for link in browser.execute_script(links)} == {"#line="}
 
 
+def box_of(browser, element):
+    return browser.execute_script("return arguments[0].getBoundingClientRect().toJSON()", element)
+
+
+@pytest.mark.parametrize("claim", ["#verdict .role-fault a", "#story .error a.place", "#timeline .lanes .mark.failed"])
+def test_the_logs_open_beside_a_claim_and_escape_returns_to_it(browser, address, claim):
+    opened(browser, address)
+    link = seen(browser, claim)[0]
+    browser.execute_script("arguments[0].scrollIntoView({block: 'center'})", link)
+    link.click()
+    selected(browser)
+    assert "shop failed to start on node02" in "".join(lines_in_view(browser))
+    clicked, panel, message = (box_of(browser, it) for it in (link, *seen(browser, "#events, .target .message")))
+    assert clicked["right"] <= panel["left"]
+    assert all(0 < box["top"] < 768 for box in (clicked, message))
+    assert message["width"] > 0.6 * panel["width"]
+    press(browser, Keys.ESCAPE)
+    assert not found(browser, ".docked")
+    assert browser.switch_to.active_element == link
+
+
+def test_on_a_phone_the_logs_open_below_the_claim(browser, address):
+    opened(browser, address)
+    resized(browser, 390, 800)
+    [link] = seen(browser, "#verdict .role-fault a")
+    link.click()
+    selected(browser)
+    clicked, panel, row = (box_of(browser, it) for it in (link, *seen(browser, "#events, .events .target")))
+    assert 0 < clicked["bottom"] < panel["top"] < row["top"] < 800
+    found(browser, "#close-panel")[0].click()
+    assert not found(browser, ".docked")
+
+
+def test_of_two_logs_with_a_line_the_cited_one_is_selected(browser, tmp_path):
+    run(
+        "analyze",
+        write_bundle(tmp_path, {"node01/syslog": FAILURE, "node01/messages": FAILURE}),
+        "-o",
+        tmp_path / "page",
+    )
+    address = (tmp_path / "page" / "index.html").as_uri()
+    for cited, twin in (("syslog:1", "messages:1"), ("messages:1", "syslog:1")):
+        browser.get("about:blank")
+        opened(browser, f"{address}#line={cited}")
+        assert texts(browser, "#selected-line .place") == [cited, twin]
+
+
+def test_the_xml_of_a_change_is_folded(browser, tmp_path):
+    change = ["Diff: +++ 0.7.0 (null)", "++ /cib/configuration:  <tags>", '++     <tag id="gold"/>', "++   </tags>"]
+    logged = [*change, *(f"error: {word} is broken" for word in "abcdefghijkl")]
+    log = "".join(line(1, text).replace("billing", "pacemaker-based") for text in logged)
+    run("analyze", write_bundle(tmp_path, {"node01/syslog": FAILURE + log}), "-o", tmp_path / "page", "--logs=all")
+    opened(browser, (tmp_path / "page" / "index.html").as_uri() + "#line=syslog:1")
+    assert "gold" not in "".join(lines(browser))
+    [fold] = [it for it in seen(browser, ".events .folded") if it.text == "4 lines of the CIB's XML"]
+    fold.click()
+    assert "gold" in "".join(lines(browser))
+
+
+def test_a_search_with_alternatives_finds_the_lines_of_each(browser, address):
+    def results(query):
+        browser.get("about:blank")
+        opened(browser, f"{address}#q={query}")
+        return set(lines(browser))
+
+    denied, started = results("denied"), results('"started shop"')
+    assert denied
+    assert started
+    assert results('denied|"started shop"') == denied | started
+    assert results("denied|") == denied
+    assert results("denied -quorum|permission") == set()
+
+
 def test_a_search_finds_routine_lines_and_leads_to_their_context(browser, address):
     opened(browser, address)
     assert "04:28:35 – 04:31:48" in texts(browser, "#logs-held")[0]
@@ -92,7 +165,8 @@ def test_keys_walk_and_unfold_and_the_address_follows(browser, address):
     press(browser, "p", *[Keys.ARROW_UP] * 4)
     assert "2 routine lines" in selected(browser)
     press(browser, Keys.ENTER)
-    assert "journal.log:" in selected(browser)
+    assert "routine lines" not in selected(browser)
+    assert "journal.log:" in texts(browser, "#selected-line")[0]
     press(browser, "r")
     assert found(browser, ".events .folded") == []
 

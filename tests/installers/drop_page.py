@@ -64,6 +64,8 @@ class DropPage:
         """Click on something, and return the file that the browser saves."""
         path = self.saved_files / name
         path.unlink(missing_ok=True)
+        if selector.startswith("#save-"):
+            self["save"].click()
         self.browser.find_element(By.CSS_SELECTOR, selector).click()
         self.until(lambda: path.exists() and path.stat().st_size)
         return path

@@ -149,6 +149,17 @@ def test_an_incident_can_be_chosen(page, tmp_path):
     assert report_of(page)["findings"][0]["resource"] == "proxy"
 
 
+def test_the_only_toolbar_saves_the_postmortem_of_the_incident_that_is_shown(page):
+    page.drop(demo.path("morning"))
+    assert "was fenced" not in page.saved("#save-postmortem", "morning-postmortem.md").read_text()
+    with page.in_frame():
+        assert not any(control.is_displayed() for control in found(page.browser, "header :is(button, summary)"))
+        found(page.browser, ".incidents a")[0].click()
+    assert "node01 was fenced" in page.saved("#save-postmortem", "morning-postmortem.md").read_text()
+    page["ticket"].click()
+    page.until(lambda: page["ticket"].text == "Copied")
+
+
 def test_a_redacted_copy_has_all_files_and_no_secret(page, tmp_path):
     login = "May  4 10:00:01 red proxy[7]: login with password=Hunter2Hunter2\n"
     page.drop(written(tmp_path / "red.log", RED + login), written(tmp_path / "blue.log", BLUE))

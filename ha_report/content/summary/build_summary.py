@@ -76,7 +76,7 @@ def base_summary(
         findings=tuple(findings),
         proofs={},
         told=told.number if told else None,
-        risk_lines=remaining_risk_lines(data, state),
+        risk_lines=remaining_risk_lines(data, state, told),
         other_causes=other_causes(findings, verdict),
         running_by_resource=_running_by_resource(data),
     )

@@ -16,6 +16,7 @@ from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import resource_location
 from ha_report.history.service_state import ServiceState, impaired_resources
+from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
 from reports.summary.summary_data import StateLine, Verdict
@@ -24,12 +25,12 @@ from reports.text.formatting import list_text
 MAX_OTHER_CAUSES = 2
 
 
-def remaining_risk_lines(data: ClusterData, state: ServiceState) -> tuple[StateLine, ...]:
+def remaining_risk_lines(data: ClusterData, state: ServiceState, told: Incident | None) -> tuple[StateLine, ...]:
     """Return which services still run in a cluster with trouble, and which further failure it would not survive."""
     if not state.has_status or state.members.is_split:
         return ()
     return (
-        *_still_running_lines(data, state),
+        *_still_running_lines(data, state, told),
         *_fencing_risk_lines(data, state),
         *_replica_risk_lines(data),
         *_quorum_risk_lines(data),
@@ -51,7 +52,7 @@ def _promoted_resources(data: ClusterData) -> list[str]:
     return sorted({base_name(row.id) for row in data.resources if row.role in PROMOTED and not row.failed})
 
 
-def _still_running_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+def _still_running_lines(data: ClusterData, state: ServiceState, told: Incident | None) -> Iterator[StateLine]:
     """Yield the services that are fully running; plain clones are left out, as they mostly support the others."""
     if (
         not state.has_trouble
@@ -60,6 +61,7 @@ def _still_running_lines(data: ClusterData, state: ServiceState) -> Iterator[Sta
     ):
         return
     affected = {name for outage in state.outages for name in (outage.name, outage.group)}
+    affected.update(told.downtimes if told else ())
     left_out = impaired_resources(data) | (multi_node_resources(data) - {*_promoted_resources(data)})
     left_out |= {service.name for service in state.flapping}
     names = dict.fromkeys(base_name(row.id) for row in data.resources)

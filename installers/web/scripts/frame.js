@@ -16,6 +16,7 @@ haReport.showInFrame = (container, html, files) => {
   report.open();
   report.write(html);
   report.close();
+  report.documentElement.classList.add("framed");
   frame.title = report.title;
 
   report.addEventListener("click", (event) => {

@@ -66,7 +66,9 @@
     Object.keys(VIEWS).forEach((name) => element(name).setAttribute("aria-pressed", name === view));
     element("incident-choice").hidden = view !== "report" || element("incident").length === 1;
     element("save-page").disabled = !shown || isRunning;
-    element("save-postmortem").disabled = !shown?.has("postmortem.md");
+    for (const id of ["ticket", "save-postmortem", "save-json", "save-csv"]) {
+      element(id).disabled = !shown?.has("report.json");
+    }
     element("save-copy").disabled = isRunning;
   }
 
@@ -142,6 +144,7 @@
     if (shown) {
       const report = haReport.showInFrame(element("frame"), result.html, shown);
       acceptDrops(report);
+      report.addEventListener("click", () => (element("save").parentElement.open = false));
       document.title = report.title;
       if (document.activeElement.tagName !== "SELECT") {
         report.defaultView.focus();
@@ -181,6 +184,17 @@
   function save(blob, ending) {
     const stem = input.names[0].replace(/(\.(tar|gz|bz2|xz|zst|tgz|tbz|txz|zip|txt|log))+$/, "");
     haReport.save(blob, `${stem}-${ending}`);
+  }
+
+  // The report knows which of its incidents is shown.
+  const reportWindow = () => element("frame").firstElementChild.contentWindow;
+
+  async function copyTicket() {
+    const label = element("ticket").firstElementChild;
+    reportWindow().focus(); // only a document with the focus may write to the clipboard
+    say(label, (await reportWindow().haReport.copyTicket()) ? "copied" : "not_copied");
+    element("ticket").focus();
+    setTimeout(() => say(label, "ticket"), 1500);
   }
 
   async function savePage() {
@@ -250,7 +264,10 @@
     showView();
   });
   on("save-page", "click", savePage);
-  on("save-postmortem", "click", () => save(shown.get("postmortem.md"), "postmortem.md"));
+  on("save-postmortem", "click", () => save(new Blob([reportWindow().haReport.postmortem()]), "postmortem.md"));
+  on("save-json", "click", () => save(shown.get("report.json"), "report.json"));
+  on("save-csv", "click", () => save(shown.get("events.csv"), "events.csv"));
+  on("ticket", "click", copyTicket);
   on("save-copy", "click", saveRedactedCopy);
   on("close", "click", () => {
     close();

@@ -2,19 +2,26 @@
 "use strict";
 
 Promise.all([haReport.logView, haReport.fileView]).then(([view, files]) => {
-  const { address, all, made } = haReport;
+  const { address, all, made, panel } = haReport;
 
   // Returns the function that opens a place, or null if the page does not have it.
   const openerOf = (place, showRow = view?.show) => {
     const [path, line] = address.pathAndLine(place);
     if (files?.has(path, line)) {
-      return () => files.show(path, line);
+      return () => panel.keepingPlace(() => files.show(path, line));
     }
     if (line === undefined) {
       return view?.logs.paths.includes(path) ? () => view.showFile(path) : null;
     }
     const row = view?.logs.rowAt(path, line);
-    return row === undefined ? null : () => showRow(row);
+    if (row === undefined) {
+      return null;
+    }
+    return () => {
+      view.logs.citeAs(row, place);
+      panel.open();
+      showRow(row);
+    };
   };
 
   haReport.linkCitations = (root) => {
@@ -27,6 +34,35 @@ Promise.all([haReport.logView, haReport.fileView]).then(([view, files]) => {
       link.href = address.ofLine(place);
     }
   };
+
+  // Opens the logs beside an element: at the first of its places that they have, or else at its time.
+  haReport.showLogsBeside = (element, places, ms) => {
+    if (!view) {
+      return;
+    }
+    const isInLogs = ([path, line]) => view.logs.rowAt(path, line) !== undefined && !files?.has(path, line);
+    const place = places.find((it) => isInLogs(address.pathAndLine(it)));
+    panel.setOrigin(element);
+    if (place) {
+      openerOf(place)();
+    } else {
+      panel.open();
+      view.showTime(ms);
+    }
+  };
+
+  for (const link of all(".links a.label")) {
+    const ms = Date.parse(link.parentElement.querySelector(".stage time")?.dateTime);
+    if (link.dataset.place && openerOf(link.dataset.place)) {
+      link.href = address.ofLine(link.dataset.place);
+    } else if (view && !Number.isNaN(ms)) {
+      link.href = haReport.hashOf(ms, ms);
+      link.addEventListener("click", (event) => {
+        event.preventDefault();
+        haReport.showLogsBeside(link, [], ms);
+      });
+    }
+  }
 
   // #e12 is the twelfth event, to which links lead while scripts are off.
   const follow = (showRow) => {

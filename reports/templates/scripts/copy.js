@@ -38,6 +38,8 @@
     }
   };
 
+  haReport.copyTicket = () => copy(ticket(document.querySelector("[data-copy=markdown]")));
+
   const fieldFor = (placeholder) => {
     const name = placeholder.textContent;
     const field = Object.assign(document.createElement("input"), {

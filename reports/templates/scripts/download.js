@@ -1,4 +1,4 @@
-// Makes files of the data in the page: report.json, the events as CSV, and a picture of the timeline.
+// Makes files of the data in the page: the postmortem, report.json, the events as CSV, and a picture of the timeline.
 "use strict";
 
 (() => {
@@ -58,7 +58,12 @@
     return [["time", ...COLUMNS, "line"].join(","), ...rows, ""].join("\n");
   };
 
+  // That of the incident that is shown
+  haReport.postmortem = () =>
+    document.querySelector("#postmortem [data-incident]:not([hidden]) template").content.textContent;
+
   const FILES = {
+    postmortem: { make: haReport.postmortem, name: "postmortem.md", type: "text/markdown;charset=utf-8" },
     json: { make: json, name: "report.json", type: "application/json" },
     csv: { make: csv, name: "events.csv", type: "text/csv;charset=utf-8" },
     png: { make: () => haReport.picture(), name: "timeline.png", type: "image/png" },
@@ -72,8 +77,10 @@
     setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
   };
 
+  const isReadable = ["report-data", "events-data"].every(readable);
+  document.getElementById("exports").hidden = !isReadable;
   for (const button of all("[data-download]")) {
-    button.hidden = !["report-data", "events-data"].every(readable);
+    button.hidden = !isReadable;
     button.addEventListener("click", () => download(FILES[button.dataset.download]));
   }
 })();

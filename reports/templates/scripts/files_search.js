@@ -11,9 +11,9 @@ Promise.all([haReport.logView, haReport.fileView]).then(([view, files]) => {
 
   const matching = (terms) =>
     files.find((file, text) =>
-      terms.every(({ field = "text", value, not }) => {
+      terms.every(({ field = "text", values, not }) => {
         const searched = { text, node: file.node, file: file.path }[field] ?? "";
-        return searched.toLowerCase().includes(value) !== not;
+        return values.some((value) => searched.toLowerCase().includes(value)) !== not;
       }),
     );
 

@@ -24,15 +24,23 @@
     all("[data-incident]").forEach((part) => (part.hidden = part.dataset.incident !== numberOf(chosen)));
     all("[data-state-of]").forEach((state) => (state.hidden = state.dataset.stateOf !== numberOf(chosen)));
     all(".period rect").forEach((mark) => mark.classList.toggle("chosen", mark.dataset.number === numberOf(chosen)));
+    document.dispatchEvent(new CustomEvent("ha-report:incident", { detail: numberOf(chosen) }));
   };
 
-  const selectTime = ({ dataset }) => {
-    const [from, to] = dataset.from ? [Date.parse(dataset.from), Date.parse(dataset.to)] : [null, null];
-    document.dispatchEvent(new CustomEvent("ha-report:span", { detail: { from, to, isIncident: true } }));
+  const periodOf = ({ dataset }) => (dataset.from ? [Date.parse(dataset.from), Date.parse(dataset.to)] : [null, null]);
+
+  const showInTimeline = (tab, isKeptInAddress) => {
+    const [from, to] = periodOf(tab);
     const { timeline } = haReport;
     if (from !== null && timeline?.show) {
-      timeline.show(from - timeline.begin, to - timeline.begin);
+      timeline.show(from - timeline.begin, to - timeline.begin, isKeptInAddress);
     }
+  };
+
+  const selectTime = (tab) => {
+    const [from, to] = periodOf(tab);
+    document.dispatchEvent(new CustomEvent("ha-report:span", { detail: { from, to, isIncident: true } }));
+    showInTimeline(tab, true);
   };
 
   const choose = (tab) => {
@@ -82,7 +90,15 @@
       target.scrollIntoView();
     }
   };
-  open(tabWith(address.get("incident")) ?? told);
+  const asked = tabWith(address.get("incident"));
+  open(asked ?? told);
+  if (address.get("t") === null) {
+    if (asked) {
+      selectTime(asked);
+    } else if (!haReport.timeline?.focus) {
+      showInTimeline(told, false);
+    }
+  }
   follow();
   addEventListener("hashchange", follow);
 })();

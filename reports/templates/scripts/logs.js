@@ -4,7 +4,7 @@
 "use strict";
 
 (() => {
-  const { address, all, block, logRows, search, thousands } = haReport;
+  const { address, all, block, logRows, panel, search, thousands } = haReport;
   const table = document.getElementById("events-table");
   if (!table) {
     return;
@@ -39,7 +39,8 @@
 
   const fold = () => {
     const showsAll = routine.checked || filters.isSearch() || rows.length <= FEW;
-    const isHidden = (row) => !showsAll && logs.isRoutine(row) && !unfolded.has(row);
+    const isMinor = (row) => logs.isRoutine(row) || (logs.isXml(row) && !logs.cited.has(row));
+    const isHidden = (row) => !showsAll && isMinor(row) && !unfolded.has(row);
     starts = [];
     rows.forEach((row, position) => {
       if (!(position > 0 && isHidden(row) && isHidden(rows[position - 1]))) {
@@ -52,7 +53,7 @@
   const elementOf = (item) => {
     const row = rows[starts[item]];
     const element =
-      sizeOf(item) >= LEAST_FOLDED ? logRows.foldOf(sizeOf(item), layout) : logRows.rowOf(logs, row, layout);
+      sizeOf(item) >= LEAST_FOLDED ? logRows.foldOf(logs, rowsOf(item), layout) : logRows.rowOf(logs, row, layout);
     element.tabIndex = -1;
     element.classList.toggle("target", row === selected);
     return element;
@@ -126,6 +127,9 @@
   };
 
   const open = () => {
+    if (panel.isOpen()) {
+      return;
+    }
     if (!section.open) {
       section.open = true;
       scrollTo(anchor);
@@ -144,7 +148,8 @@
       filters.showAllTimes();
     }
     const position = rows.indexOf(row);
-    rows.slice(Math.max(position - AROUND, 0), position + AROUND + 1).forEach((near) => unfolded.add(near));
+    const neighbours = rows.slice(Math.max(position - AROUND, 0), position + AROUND + 1);
+    neighbours.filter((near) => near === row || !logs.isXml(near)).forEach((near) => unfolded.add(near));
     fold();
     open();
     scrollTo(row);
@@ -180,7 +185,7 @@
     const gravest = rows.reduce((most, row) => Math.max(most, logs.severity[row]), 1); // warnings, if nothing failed
     goToNext(step, (row) => logs.severity[row] === gravest);
   };
-  const isNotable = (row) => logs.isLine(row) && !logs.isRoutine(row);
+  const isNotable = (row) => logs.isLine(row) && !logs.isRoutine(row) && !logs.isXml(row);
 
   const PAGE_KEYS = {
     j: () => goToFailure(1),
@@ -272,6 +277,7 @@
         scrollTo(rowOfFailure());
       }
     });
+    document.addEventListener("ha-report:panel", () => (clearTimeout(written), scrollTo(anchor)));
     document.addEventListener("ha-report:zone", () => {
       refresh();
       if (selected !== null && logs.isLine(selected)) {
@@ -306,7 +312,8 @@
     // So that the first search is as fast as the next
     setTimeout(() => Object.values(logs.columns).forEach(search.lowerCase), 200);
     const showFile = (path) => (filters.set(search.term("file", path)), open());
-    return { logs, query: filters.query, show, showAsShared, showFile };
+    const showTime = (ms) => show(logs.order.find((row) => logs.time[row] >= ms * 1000) ?? logs.order.at(-1));
+    return { logs, query: filters.query, show, showAsShared, showFile, showTime };
   };
 
   // The plain table stays, with a note on what it lacks.

@@ -29,6 +29,9 @@ haReport.logContext = (logs) => {
   };
 
   const asLogged = async (row) => {
+    if (logs.isShownAsCopy(row)) {
+      return logs.value("text", row); // the page has only the other log's header
+    }
     if (row < logs.firstLine) {
       return logs.value("whole", row) ?? logs.value("text", row);
     }

@@ -7,6 +7,7 @@
   const [ROUTINE, UNUSUAL, COMPLAINT, EVENT] = [0, 1, 2, 3]; // the first three as in page_logs/packed_messages.py
   const SEVERITY_OF_LEVEL = { warning: 1, error: 2, crit: 2 };
   const NAMES = ["node", "program", "level", "kind", "resource", "file"];
+  const CIB_XML = /^\s*(?:(?:\+\+?|--?|\+~)\s+(?:\/cib\b|<)|Diff: (?:---|\+\+\+) )/; // how Pacemaker logs a change
   const NO_LINES = { time: [], text: [], line: [], others: [], mark: [] };
 
   // One column of several parts, each with the number of its first row. Other rows have the value null.
@@ -51,6 +52,8 @@
   };
 
   class Logs {
+    #citedAs = new Map();
+
     constructor(events, lines, words) {
       const times = timesOf(events.time);
       const landmarks = [...edgesOf(words, times), ...stepsOfStory()];
@@ -198,6 +201,10 @@
       return this.mark[row] === ROUTINE;
     }
 
+    isXml(row) {
+      return this.isLine(row) && CIB_XML.test(this.value("text", row));
+    }
+
     isComplaint(row) {
       return this.mark[row] === COMPLAINT;
     }
@@ -206,8 +213,22 @@
       return this.mark[row] === UNUSUAL || this.isComplaint(row);
     }
 
+    // Of the logs that have a row, the one that a citation names comes first from now on.
+    citeAs(row, place) {
+      this.#citedAs.set(row, place);
+    }
+
+    isShownAsCopy(row) {
+      return this.placesOf(row)[0] !== this.#storedPlacesOf(row)[0];
+    }
+
     // "FILE:LINE" for each log that has the row
     placesOf(row) {
+      const [places, cited] = [this.#storedPlacesOf(row), this.#citedAs.get(row)];
+      return places.includes(cited) ? [...new Set([cited, ...places])] : places;
+    }
+
+    #storedPlacesOf(row) {
       const own = this.columns.file.codes[row];
       const copies = (this.others.get(row) ?? []).filter(([file]) => file !== own);
       return [[own, this.line[row]], ...copies].map(([file, line]) => `${this.paths[file]}:${line}`);

@@ -86,7 +86,12 @@
   // A layout has `nodes`, those with a column of their own or null, the `colours` of nodes, and the `pattern`
   // to mark or null.
 
-  const widthOf = ({ nodes }) => (nodes ? nodes.length + 1 : 5);
+  const widthOf = ({ nodes }) => {
+    if (nodes) {
+      return nodes.length + 1;
+    }
+    return haReport.panel.isOpen() ? 3 : 5;
+  };
 
   const cellsOf = (logs, row, { nodes, colours }) => {
     const node = logs.value("node", row);
@@ -114,6 +119,7 @@
     const className = `${SIGNS[logs.severity[row]]?.[0] ?? "notice"} ${MARKS[logs.mark[row]]}`;
     const line = made("tr", className, timeCell(logs.time[row]), ...cellsOf(logs, row, layout));
     line.classList.toggle("cited", logs.cited.has(row));
+    line.classList.toggle("xml", logs.isXml(row) && !layout.pattern);
     if (layout.pattern) {
       const cells = all("td:not(.num)", line).filter((cell) => cell.textContent.search(layout.pattern) >= 0);
       cells.forEach((cell) => mark(cell, layout.pattern));
@@ -121,8 +127,11 @@
     return line;
   };
 
-  const foldOf = (count, layout) => {
-    const button = made("button", "", filled(table.dataset.folded, { count: thousands(count) }));
+  const foldOf = (logs, rows, layout) => {
+    const { folded, mixed, xml } = table.dataset;
+    const other = rows.every((row) => logs.isRoutine(row)) ? folded : mixed;
+    const label = rows.every((row) => logs.isXml(row)) ? xml : other;
+    const button = made("button", "", filled(label, { count: thousands(rows.length) }));
     return made("tr", "folded", wide(widthOf(layout), Object.assign(button, { type: "button", tabIndex: -1 })));
   };
 

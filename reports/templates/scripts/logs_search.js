@@ -1,22 +1,30 @@
-// Parses and runs the search of the logs: words, "several words", node:db1, and a minus for what must not be there.
+// Parses and runs the search of the logs: words, "several words", this|that, node:db1, and a minus to exclude.
 "use strict";
 
 (() => {
   const SEVERITIES = ["notice", "warning", "error"];
   const FIELDS = "node|program|kind|severity|resource|file";
-  const TERM = new RegExp(`(-?)(?:(${FIELDS}):)?(?:"([^"]*)"?|(\\S+))`, "g");
+  const CHOICE = /"([^"]*)"?|([^\s|]+)/g;
+  const TERM = new RegExp(`(-?)(?:(${FIELDS}):)?((?:${CHOICE.source})(?:\\|(?:${CHOICE.source}))*)`, "g");
   const BEGUN = new RegExp(`^-?(?:(?:${FIELDS}):)?$`); // a term that is still being typed
   const AS_IN_HEADER = /[[\]()]|:$|\d:\d\d/; // "shop[436]", "ERROR:", "04:30:55"
 
-  // "node:db1 -lost" is [{field: "node", value: "db1", not: false}, {value: "lost", not: true}].
+  // "node:db1 -a|b" is [{field: "node", values: ["db1"], not: false}, {values: ["a", "b"], not: true}].
   const terms = (text) =>
     [...text.toLowerCase().matchAll(TERM)]
-      .map(([, minus, field, quoted, plain]) => ({ field, value: quoted ?? plain, not: minus === "-" }))
-      .filter(({ field, value }) => value && (field || !BEGUN.test(value)));
+      .map(([, minus, field, choices]) => ({
+        field,
+        values: [...choices.matchAll(CHOICE)]
+          .map(([, quoted, plain]) => quoted ?? plain)
+          .filter((value) => value && (field || !BEGUN.test(value))),
+        not: minus === "-",
+      }))
+      .filter(({ values }) => values.length > 0);
 
-  const term = (field, value) => `${field}:${/[\s"]/.test(value) ? `"${value.replaceAll('"', "")}"` : value}`;
+  const term = (field, value) => `${field}:${/[\s"|]/.test(value) ? `"${value.replaceAll('"', "")}"` : value}`;
 
-  const needsHeaders = (text) => terms(text).some(({ field, value }) => !field && AS_IN_HEADER.test(value));
+  const needsHeaders = (text) =>
+    terms(text).some(({ field, values }) => !field && values.some((value) => AS_IN_HEADER.test(value)));
 
   // Each distinct value is tested once, however many rows have it.
 
@@ -80,7 +88,7 @@
     };
   };
 
-  const testOf = (logs, { field, value }) => {
+  const testOf = (logs, field, value) => {
     if (field === "severity") {
       const wanted = SEVERITIES.map((name) => name.startsWith(value) || value.startsWith(name));
       return (row) => wanted[logs.severity[row]];
@@ -96,9 +104,11 @@
     return field ? inColumn(logs.columns[field], value) : anywhere(logs, value);
   };
 
+  const either = (first, second) => (row) => first(row) || second(row);
+
   const tests = (logs, text) =>
     terms(text).map((wanted) => {
-      const test = testOf(logs, wanted);
+      const test = wanted.values.map((value) => testOf(logs, wanted.field, value)).reduce(either);
       return wanted.not ? (row) => !test(row) : test;
     });
 
@@ -106,8 +116,9 @@
   const marks = (text) => {
     const words = terms(text)
       .filter(({ field, not }) => !not && (!field || field === "resource"))
-      .filter(({ value }) => !/^\w$/.test(value)); // a single letter would make thousands of marks
-    const patterns = words.map(({ value }) => value.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
+      .flatMap(({ values }) => values)
+      .filter((value) => !/^\w$/.test(value)); // a single letter would make thousands of marks
+    const patterns = words.map((value) => value.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
     return patterns.length ? new RegExp(patterns.sort((a, b) => b.length - a.length).join("|"), "gi") : null;
   };
 

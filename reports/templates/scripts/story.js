@@ -1,26 +1,45 @@
-// Shows only those steps of the story that are within the selected time, also those that are folded.
+// Shows only those steps of the story that belong to the chosen incident or the selected time, and unfolds them.
 "use strict";
 
 (() => {
   const { all, filled, thousands } = haReport;
+  const story = document.getElementById("story");
+  if (!story) {
+    return;
+  }
+  const widener = document.getElementById("whole-story");
   const count = document.querySelector("#story-head .soft");
-  const whole = count?.textContent;
+  const whole = count.textContent;
   const steps = all("#story li:not(.folded)").map((step) => [step, Date.parse(step.querySelector("time")?.dateTime)]);
   const folds = all("#story .folded");
 
-  document.addEventListener("ha-report:span", ({ detail: { from, to } }) => {
+  // Without `isWanted`, it shows the whole story, folded as at first.
+  const narrow = (isWanted = null) => {
     for (const [step, time] of steps) {
-      step.hidden = from !== null && !(from <= time && time <= to);
+      step.hidden = isWanted !== null && !isWanted(step, time);
     }
     for (const fold of folds) {
       const isEmpty = all("li", fold).every((step) => step.hidden);
-      fold.hidden = from !== null && isEmpty;
-      fold.querySelector("details").open = from !== null && !isEmpty;
+      fold.hidden = isEmpty;
+      fold.querySelector("details").open = fold.querySelector("summary").hidden = isWanted !== null && !isEmpty;
     }
     const shown = steps.filter(([step]) => !step.hidden).length;
-    if (count) {
-      const words = { shown: thousands(shown), all: thousands(Number(count.dataset.all)) };
-      count.textContent = shown < steps.length ? filled(count.dataset.count, words) : whole;
+    const words = { shown: thousands(shown), all: thousands(Number(count.dataset.all)) };
+    count.textContent = shown < steps.length ? filled(count.dataset.count, words) : whole;
+    widener.hidden = shown === steps.length;
+  };
+
+  const showIncident = (number) => {
+    const isOwn = (step) => step.dataset.incidents.split(" ").includes(number);
+    narrow(steps.some(([step]) => isOwn(step)) ? isOwn : null);
+  };
+
+  document.addEventListener("ha-report:incident", ({ detail }) => showIncident(detail));
+  document.addEventListener("ha-report:span", ({ detail: { from, to, isIncident } }) => {
+    if (!isIncident) {
+      narrow(from === null ? null : (_, time) => from <= time && time <= to);
     }
   });
+  widener.firstElementChild.addEventListener("click", () => narrow());
+  showIncident(story.dataset.told);
 })();

@@ -16,7 +16,7 @@
   if (!haReport.hasTimeline) {
     return;
   }
-  for (const time of all("main time[datetime]").filter((it) => !it.closest("a, summary, .postmortem"))) {
+  for (const time of all("main time[datetime]").filter((it) => !it.closest("a, summary, .postmortem, .links"))) {
     const row = time.closest("[data-from]");
     const [begin, end] = row
       ? [Date.parse(row.dataset.from), Date.parse(row.dataset.to)]

@@ -54,8 +54,11 @@
     element.classList.add("chosen");
     const entry = known.get(element);
     showDetails(entry ? [entry, ...entry.group.filter((it) => it !== entry)].map((it) => it.mark) : [element]);
-    timeline.announceLook(Number(element.dataset.t ?? element.dataset.a));
     panel.scrollIntoView({ block: "nearest" });
+    const places = lines(element).map(([place]) => place);
+    const focused = document.activeElement; // the keys go on working in the timeline
+    haReport.showLogsBeside?.(element, places, timeline.begin + Number(element.dataset.t ?? element.dataset.a));
+    focused.focus({ preventScroll: true });
   };
   const close = () => {
     panel.hidden = true;

@@ -1,0 +1,144 @@
+"""Lays out the picture of an incident: the links of its account, over a bar of the outage."""
+
+from collections.abc import Collection, Iterator, Sequence
+from functools import partial
+from itertools import groupby
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.facts.effects import OUTAGES
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.course import RecoveryCourse
+from ha_report.incidents.model import likely_length_us
+from ha_report.results.finding import Finding
+from ha_report.times import TimeWord
+from ha_report.translation import Phrase
+from reports.content.report_data import Report
+from reports.findings.evidence_parts import parts_beside_proof
+from reports.findings.labelled_parts import LabelledParts, parts_not_in_account, short_title
+from reports.incident_list.account_rows import AccountRow, account_row, main_links
+from reports.incident_list.entry_texts import downtime_text, phase_texts_by_kind, recovery_rows
+from reports.incident_list.model import IncidentEntry
+from reports.summary.summary_data import Verdict
+from reports.text.formatting import common_day
+
+MAX_BOXES = 7  # side by side on a laptop
+
+
+class LinkBox(NamedTuple):
+    """A link as the picture draws it."""
+
+    link: AccountLink
+    row: AccountRow
+    detail: str | None  # where the label alone says too little
+    source: Source | None
+
+
+class BarPhase(NamedTuple):
+    """A phase in the bar of an outage."""
+
+    text: str
+    left: float  # in per cent, as is `width`
+    width: float
+    is_longest: bool
+
+
+class OutageBar(NamedTuple):
+    """The downtime of the service that was hit hardest."""
+
+    service: str
+    downtime: str
+    state: str  # "over", "down" or "unknown"
+    phases: list[BarPhase]
+    is_partial: bool  # the phases are those of one outage among several
+
+
+class AccountPicture(NamedTuple):
+    """All that the picture of an incident shows."""
+
+    boxes: list[LinkBox]
+    whole_account: list[LinkBox]  # empty if `boxes` leave nothing out
+    bar: OutageBar | None
+    notes: list[tuple[str, str]]  # labels and texts on what took the time
+
+
+def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) -> AccountPicture | None:
+    """Return the picture of an incident; None if it would only repeat the headline."""
+    if entry is None:
+        return None
+    bar = _outage_bar(entry)
+    notes = recovery_rows(entry.course._replace(phases=()))
+    if len(entry.account) <= 1 and not (bar or notes):
+        return None
+    clock = partial(TimeWord, dated=common_day(report.window) is None, zone=report.zone)
+    headlines = {verdict.headline, verdict.sentence}
+
+    def box_of(link: AccountLink) -> LinkBox:
+        source = next(iter(link.statement.sources), None)
+        return LinkBox(link, account_row(link, clock), _detail(link, headlines), source)
+
+    links = list(_merged(entry.account))
+    return AccountPicture(
+        boxes=[box_of(link) for link in main_links(links, MAX_BOXES)],
+        whole_account=[box_of(link) for link in links] if len(links) > MAX_BOXES else [],
+        bar=bar,
+        notes=notes,
+    )
+
+
+def parts_beside_picture(report: Report, subject: Finding | Verdict, entry: IncidentEntry) -> list[LabelledParts]:
+    """Return an explanation without the impact and the changes that the picture tells."""
+    sentences = {link.statement.sentence for link in entry.account}
+    groups = (
+        group._replace(parts=tuple(part for part in group.parts if part.sentence not in sentences))
+        for group in parts_not_in_account(parts_beside_proof(subject, report), entry.account)
+    )
+    return [group for group in groups if group.parts]
+
+
+def _merged(links: Sequence[AccountLink]) -> Iterator[AccountLink]:
+    """Join neighbours that would look alike, such as each node's reason why a service cannot run there."""
+    for _, run in groupby(links, lambda link: (link.role, link.label, link.time, link.title)):
+        first, *others = run
+        if others:
+            text = Phrase.joined(link.statement.sentence for link in (first, *others))
+            first = first._replace(statement=first.statement._replace(text=text))
+        yield first
+
+
+def _detail(link: AccountLink, headlines: Collection[str]) -> str | None:
+    if link.title:
+        return None if link.title in headlines else short_title(link.title)
+    is_reason = link.role is LinkRole.OBSTACLE and link.kind in OUTAGES
+    if is_reason or link.kind in (None, FactKind.CHANGED, FactKind.HELD):
+        return link.statement.text
+    return None
+
+
+def _outage_bar(entry: IncidentEntry) -> OutageBar | None:
+    if not entry.downtimes:
+        return None
+    service, length = entry.downtimes[0]
+    drawn_us = sum(likely_length_us(part) for _, part in entry.course.phases)
+    is_partial = drawn_us + ROUNDING < likely_length_us(entry.so_far or length)
+    return OutageBar(service, downtime_text(entry), _state(entry), list(_phases(entry.course)), is_partial)
+
+
+def _state(entry: IncidentEntry) -> str:
+    if entry.end_us and not entry.lasts:
+        return "over"
+    lasting = {link.kind for link in entry.account if link.holds and link.kind in OUTAGES}
+    return "down" if entry.so_far and lasting and FactKind.UNSEEN not in lasting else "unknown"
+
+
+def _phases(course: RecoveryCourse) -> Iterator[BarPhase]:
+    """Yield the phases to scale; one whose length is a range is drawn with the middle of that range."""
+    texts = phase_texts_by_kind(course)
+    lengths_us = {kind: likely_length_us(length) for kind, length in course.phases if kind in texts}
+    left = 0.0
+    for kind, length_us in lengths_us.items():
+        width = 100 * length_us / sum(lengths_us.values())
+        yield BarPhase(texts[kind], round(left, 2), round(width, 2), kind is course.longest)
+        left += width
