@@ -100,7 +100,7 @@ def test_of_two_logs_with_a_line_the_cited_one_is_selected(browser, tmp_path):
 def test_the_xml_of_a_change_is_folded(browser, tmp_path):
     change = ["Diff: +++ 0.7.0 (null)", "++ /cib/configuration:  <tags>", '++     <tag id="gold"/>', "++   </tags>"]
     logged = [*change, *(f"error: {word} is broken" for word in "abcdefghijkl")]
-    log = "".join(line(1, text).replace("billing", "pacemaker-based") for text in logged)
+    log = "".join(line(1, text, "pacemaker-based") for text in logged)
     run("analyze", write_bundle(tmp_path, {"node01/syslog": FAILURE + log}), "-o", tmp_path / "page", "--logs=all")
     opened(browser, (tmp_path / "page" / "index.html").as_uri() + "#line=syslog:1")
     assert "gold" not in "".join(lines(browser))

@@ -160,5 +160,5 @@ def test_a_browser_that_cannot_unpack_the_events_says_so_and_where_all_are(old_b
 def test_a_page_whose_events_are_not_packed_needs_no_such_browser(old_browser, pages):
     opened(old_browser, pages["one failed start"])
     assert seen(old_browser, "#events-packed") == []
-    found(old_browser, "#exports summary")[0].click()
+    seen(old_browser, "#exports summary")[0].click()
     assert len(seen(old_browser, "[data-download=json], [data-download=csv]")) == 2

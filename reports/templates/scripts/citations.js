@@ -51,11 +51,15 @@ Promise.all([haReport.logView, haReport.fileView]).then(([view, files]) => {
     }
   };
 
-  for (const link of all(".links a.label")) {
-    const ms = Date.parse(link.parentElement.querySelector(".stage time")?.dateTime);
-    if (link.dataset.place && openerOf(link.dataset.place)) {
-      link.href = address.ofLine(link.dataset.place);
+  const linkIn = (label) => label.querySelector("a") ?? label.appendChild(made("a", "", ...label.childNodes));
+
+  for (const label of all("#verdict .links .label")) {
+    const { place } = label.dataset;
+    const ms = Date.parse(label.parentElement.querySelector(".stage time")?.dateTime);
+    if (place && openerOf(place)) {
+      linkIn(label).href = address.ofLine(place);
     } else if (view && !Number.isNaN(ms)) {
+      const link = linkIn(label);
       link.href = haReport.hashOf(ms, ms);
       link.addEventListener("click", (event) => {
         event.preventDefault();
