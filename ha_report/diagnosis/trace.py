@@ -62,6 +62,7 @@ def _format_rank_field(rank: Rank, name: str) -> str:
         "spares_services": "yes" if rank.spares_services else "no",
         "outage": _format_enum(rank.outage),
         "spared_nodes": "yes" if rank.spared_nodes else "no",
+        "is_sequel": "yes" if rank.is_sequel else "no",
         "later_incidents": str(rank.later_incidents),
         "confidence": CONFIDENCES[rank.confidence],
         "time_us": "unknown" if rank.time_us == END_OF_TIME else f"{utc(rank.time_us):%Y-%m-%d %H:%M:%S} UTC",
