@@ -46,6 +46,12 @@ def timed_out(resource, ran_ms):
     )
 
 
+def slow_start(resource, seconds):
+    """Return a log with a good start that took long, without which no longer timeout is advised."""
+    ended = f"notice: {resource} start (call 2, PID 8) exited with status 0 (execution time {seconds}.000s)"
+    return {"messages": line(1, "red", "pacemaker-execd", ended)}
+
+
 def test_a_status_that_lost_its_tabs_keeps_its_resources(show):
     assert "Down now: mail" in show({"status": status(WEB, row("mail", "Stopped")).replace("\t", "")})
 
@@ -135,7 +141,13 @@ def test_a_node_that_sent_its_leave_message_did_not_crash(show, has_crashed):
 @pytest.mark.parametrize(("ran_ms", "seconds"), [(30_002, 30), (300_004, 300), (298_100, 300), (0, 300)])
 def test_a_timeout_is_the_one_that_the_operation_ran_into(show, ran_ms, seconds):
     configuration = "node 1: red\nprimitive web ocf:heartbeat:apache op start interval=0 timeout=300s\n"
-    text = show({"cib.txt": configuration, "status": status(row("web", "Stopped"), timed_out("web", ran_ms))})
+    text = show(
+        {
+            "cib.txt": configuration,
+            "status": status(row("web", "Stopped"), timed_out("web", ran_ms)),
+            **slow_start("web", 280),
+        }
+    )
     assert f"timed out after {seconds} s" in text
     assert ("raise its timeout" in text) is (seconds == 300)
 
@@ -149,7 +161,10 @@ def test_a_duration_needs_its_t_only_for_minutes():
 @pytest.mark.parametrize("heading", ["Container bundle: shop [shop:1]\n", ""])
 def test_the_container_of_a_bundle_gets_more_time_through_the_defaults(show, heading):
     text = show(
-        {"status": status(heading, row(CONTAINER, "Stopped", "ocf::heartbeat:podman"), timed_out(CONTAINER, 20_001))},
+        {
+            "status": status(heading, row(CONTAINER, "Stopped", "ocf::heartbeat:podman"), timed_out(CONTAINER, 20_001)),
+            **slow_start(CONTAINER, 18),
+        },
         "--all",
     )
     assert ("op_defaults" in text) is bool(heading)

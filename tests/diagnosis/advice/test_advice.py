@@ -91,6 +91,11 @@ def test_a_timeout_is_never_advised_below_what_the_operation_had():
     with copied(DATA / "operation-timeout" / "positive") as folder:
         for path in (path for path in folder.rglob("*") if path.is_file()):
             path.write_bytes(re.sub(rb"\b(Timed Out after |timeout=|within )5s", rb"\g<1>200s", path.read_bytes()))
+        [failed] = [finding for finding in diagnosed(folder) if finding.rule == "operation-timeout"]
+        usually_slow = f"{failed.resource} start (call 1, PID 8) exited with status 0 (execution time 190.000s)"
+        (folder / "earlier.log").write_text(
+            f"{failed.time:%F}T00:00:01+00:00 {failed.node} pacemaker-execd[7]: notice: {usually_slow}\n"
+        )
         [finding] = [finding for finding in diagnosed(folder) if finding.rule == "operation-timeout"]
     [advised] = [int(found[1]) for line in finding.remedy if (found := re.search(r"at least (\d+) s", line))]
     assert "200 s" in finding.title

@@ -69,7 +69,7 @@ def test_an_error_that_the_program_survived_gives_way(tmp_path):
 def test_the_error_of_another_program_does_not_explain_a_timeout(writer, tmp_path):
     finding = first_finding(tmp_path, start(TIMED_OUT, (1, f"{writer}: {REASON}")))
     assert "epoch 3" not in finding.title
-    assert any(MORE_TIME in step for step in finding.remedy)
+    assert any("watch on --record" in step for step in finding.remedy)
 
 
 @pytest.mark.parametrize("goes_on", [False, True])

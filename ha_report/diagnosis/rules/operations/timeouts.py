@@ -94,7 +94,9 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         parts.append(Part(Aspect.OPEN, Phrase("The host was under load at that time."), load))
     parts += simultaneous_failure_parts(data, first)
     remedy: list[str] = []
-    needs_time = not is_hung and bool(progress or is_working or _was_merely_slow(data, first, limit))
+    needs_time = not is_hung and bool(
+        progress or is_working or _was_merely_slow(data, first, limit or first.first.exec_ms or None)
+    )
     if not is_working:
         remedy += _search_steps(data, trouble)
     if needs_time and not is_raised:
