@@ -217,6 +217,9 @@ CLOCK_STEPPED_BACK = 600 * SECOND  # a clock that goes back by more was wrong
 # SAP and databases
 
 COMMAND_ENDS_INSTANCE = 5 * SECOND  # from a command to the first sign that the instance is ending
+REPLICA_CONNECTS = 120 * SECOND  # after a start or a promotion, until the agent reports that a replica follows
+REPLICA_RETRIES = 10 * SECOND  # until a replica that lost its primary has tried again, and logged why it failed
+COMPLAINT_REPEATS = 300 * SECOND  # at most, between the messages of a replica that keeps failing to follow
 SYNC_LOSS_NOTICED = 120 * SECOND  # until SFAIL is set: HANA's own timeout, and then one monitor
 VENDOR_MONITOR_RUN = 15 * SECOND  # their agents switch accounts and call several tools; 8 s were seen on a busy node
 INSTANCE_END_NOTICED = 900 * SECOND  # at most this much before a failed monitor is searched for the end

@@ -19,6 +19,7 @@ from ha_report.content.proof_lines import proofs_of
 from ha_report.content.summary.build_summary import base_summary, group_failures
 from ha_report.content.summary.headline import older_failures
 from ha_report.content.timeline.build_timeline import build_timeline
+from ha_report.copies.services import replicated_resources
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
@@ -78,6 +79,10 @@ def build_report(
         from ha_report.content.timeline.metric_charts import metric_charts  # noqa: PLC0415 - many bundles have none
 
         report.charts = metric_charts(data, shown)
+    if replicated_resources(data):
+        from ha_report.content.replication import copy_periods, gap_entries  # noqa: PLC0415 - only with replication
+
+        report.copies, report.replication_gaps = tuple(copy_periods(data)), tuple(gap_entries(data, findings))
     if has_hana(data):
         from ha_report.content.hana_periods import hana_periods  # noqa: PLC0415 - only for HANA
 

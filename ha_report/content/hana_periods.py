@@ -5,21 +5,14 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.times import utc
-from ha_report.vendors.hana_attributes import attribute_history
-from ha_report.vendors.hana_replication import HanaDatabase, hana_databases, sites_at
+from ha_report.vendors.hana_replication import HanaDatabase, hana_databases, sites_at, times_of_changes
 from reports.content.report_data import HanaPeriod
-
-_STATE_ATTRIBUTES = ("_roles", "_sync_state", "_srr_", "_mns_", "_srHook", "_srPoll_")
 
 
 def hana_periods(data: ClusterData) -> Iterator[HanaPeriod]:
     """Yield the periods of each database, in order of their beginning."""
-    times = {END_OF_TIME}
-    for (_, name), values in attribute_history(data).items():
-        if any(part in name for part in _STATE_ATTRIBUTES):
-            times.update(value.time_us for value in values)
     for database in hana_databases(data):
-        yield from _periods_of(data, database, sorted(times))
+        yield from _periods_of(data, database, times_of_changes(data))
 
 
 def _periods_of(data: ClusterData, database: HanaDatabase, times: list[int]) -> list[HanaPeriod]:

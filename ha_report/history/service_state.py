@@ -18,10 +18,10 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
+from ha_report.copies.drbd_health import blocked_devices, degraded_devices
 from ha_report.history.degraded_and_flapping import Degraded, Flapping, degraded_clones, flapping_services
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.downtime import DOWN, UNSURE, Downtime, downtime, gaps_of
-from ha_report.history.drbd_health import blocked_devices, degraded_devices
 from ha_report.history.final_status import Members, last_status, members_of
 from ha_report.history.hidden_resources import hidden_resources
 from ha_report.history.last_state import current_away_periods, is_down_now, promoted_nowhere, resource_location
@@ -87,6 +87,9 @@ class ServiceState(NamedTuple):
     confirmed_us: int | None = None  # by the newest status, or by a later change; None if no status states its time
     drbd_blocked: tuple[str, ...] = ()  # the DRBD resources whose Primary cannot write
     drbd_degraded: tuple[str, ...] = ()  # the others that are not healthy
+    out_of_sync: tuple[
+        str, ...
+    ] = ()  # the resources with a running replica that does not follow; `present_state` adds them
     failing_daemons: tuple[FailingDaemon, ...] = ()  # the summary adds them from the findings
 
     @property

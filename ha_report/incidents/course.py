@@ -12,6 +12,7 @@ from ha_report.cluster.model.core import TIMED_OUT
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, TOKEN_AND_CONSENSUS, token_timeout_at
 from ha_report.cluster.operations.monitor_durations import failed_run_us
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NAMED_COMMAND_CHANGES_CIB, QUICK_RECOVERY, ROUNDING
+from ha_report.copies.services import replicated_resources
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_failures import failed_facts
@@ -94,9 +95,9 @@ def _is_notable(phase: OutagePhase) -> bool:
 
 
 def _replication(data: ClusterData, incident: Incident) -> tuple[Statement, ...]:
-    if not has_sap(data):
+    if not (has_sap(data) or replicated_resources(data)):
         return ()
-    from ha_report.incidents.sap_replicas import replica_statements  # noqa: PLC0415 - only for SAP
+    from ha_report.incidents.replicas import replica_statements  # noqa: PLC0415 - only with replicas
 
     return replica_statements(data, incident)
 

@@ -7,6 +7,7 @@ from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of
+from ha_report.copies.gaps import lasting_gaps
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_down_now, promoted_nowhere
@@ -23,7 +24,8 @@ _MAX_RESOURCES = 100  # each takes a walk through all others
 
 def present_state(data: ClusterData) -> ServiceState:
     """Return the state of all services, in which those that are stopped as configured are not outages."""
-    return service_state(data, frozenset(stopped_as_configured(data)))
+    out_of_sync = tuple(dict.fromkeys(gap.resource for gap in lasting_gaps(data)))
+    return service_state(data, frozenset(stopped_as_configured(data)))._replace(out_of_sync=out_of_sync)
 
 
 @per_cluster

@@ -6,15 +6,18 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import LINK_DETECTION_TIME
+from ha_report.copies.gaps import replication_gaps
+from ha_report.copies.model import ReplicationGap
 from ha_report.facts.episodes import Episode, episodes, fact_of_boot
 from ha_report.facts.of_daemons import death_facts
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.reboot_causes import BootEnd, boot_ends
 from ha_report.troubles.from_failures import trouble_of_failure, trouble_of_reports
 from ha_report.troubles.from_lost_nodes import trouble_of_boot, trouble_of_episode
+from ha_report.troubles.from_replicas import trouble_of_gap
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
-_Origin = Failure | Event | Episode | BootEnd
+_Origin = Failure | Event | Episode | BootEnd | ReplicationGap
 
 
 @per_cluster
@@ -27,6 +30,8 @@ def trouble_with_id(data: ClusterData, fact_id: str) -> Trouble | None:
         return trouble_of_failure(data, origin)
     if isinstance(origin, Event):
         return trouble_of_reports(data, TroubleKind.DAEMON, [origin], {})
+    if isinstance(origin, ReplicationGap):
+        return trouble_of_gap(data, origin)
     if isinstance(origin, Episode):
         return trouble_of_episode(data, origin)
     return replace(trouble_of_boot(origin), period=TimeRange(origin.time_us - LINK_DETECTION_TIME, origin.time_us))
@@ -40,4 +45,5 @@ def _origins(data: ClusterData) -> dict[str, _Origin]:
         origins.setdefault(episode.fact.id, episode)
     for end in boot_ends(data).values():
         origins[fact_of_boot(data, end.boot).id] = end
+    origins |= {gap.id: gap for gap in replication_gaps(data)}
     return origins

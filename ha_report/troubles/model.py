@@ -26,6 +26,7 @@ class TroubleKind(Enum):
     DAEMON = "daemon"  # a daemon or a unit exited, or reports a fault
     FENCING = "fencing"  # a fence device, or an attempt to fence a node
     REFUSED_START = "refused start"  # nothing failed, but the cluster does not start a resource
+    REPLICATION = "replication"  # a running replica does not follow its primary
     LOST_NODE = "lost node"
     MESSAGE = "message"  # an error without context
 

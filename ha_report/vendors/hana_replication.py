@@ -7,6 +7,7 @@ Sources: ra/SAPHana of SAPHanaSR 0.162; ATTR_NAME_* and get_SRHOOK() in ra/sapha
 SAPHana/ra/SAPHanaController of SAPHanaSR-ScaleOut.
 """
 
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -14,12 +15,14 @@ from ha_report.cluster.config.lookups import agent_of, agent_type, configured_re
 from ha_report.cluster.config.service_names import HANA_AGENTS
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.model.core import Source, base_name
-from ha_report.history.last_state import is_node_up, promoted_nodes, promoted_nowhere, resource_location
-from ha_report.translation import Phrase
-from ha_report.vendors.hana_attributes import AttributeValue, attribute_history, value_at
-from ha_report.wording.times import time_formatter
+from ha_report.copies.agent_tables import HANA, state_of_value
+from ha_report.copies.attributes import AttributeValue, attribute_history, value_at
+from ha_report.copies.model import CopyState, Reading
+from ha_report.history.last_state import is_node_up, promoted_nodes
 
 PRIMARY, SECONDARY, STANDALONE = "P", "S", "N"
+_PREFIX = "hana_"
+_STATE_ATTRIBUTES = ("_roles", "_sync_state", "_srr_", "_lss_", "_mns_", "_srHook", "_srPoll_")
 _RUNS_BY_LANDSCAPE_STATUS = {"1": False, "2": True, "3": True, "4": True}
 
 
@@ -31,21 +34,12 @@ class HanaSite(NamedTuple):
     role: str | None
     runs: bool | None
     sync: AttributeValue | None  # PRIM, SOK, SFAIL, SWAIT or SREG
+    polled: AttributeValue | None  # by the agent, which prefers what the hook has set
     clone_state: str | None
     host: str | None  # HANA's own name for the node
     replication_mode: str | None
     operation_mode: str | None
     sources: tuple[Source, ...]
-
-    @property
-    def is_in_sync(self) -> bool:
-        """Whether the agent would let it take over."""
-        return self.sync is not None and self.sync.text == "SOK"
-
-    @property
-    def is_out_of_sync(self) -> bool:
-        """Whether it is a secondary whose replication has failed.  A former primary has SFAIL, too, as a consequence."""
-        return self.sync is not None and self.sync.text == "SFAIL" and self.role != PRIMARY
 
 
 class HanaDatabase(NamedTuple):
@@ -54,11 +48,16 @@ class HanaDatabase(NamedTuple):
     sid: str  # in lower case
     resource: str | None
 
+    @property
+    def name(self) -> str:
+        """The name under which its copies are known."""
+        return self.resource or self.sid.upper()
+
 
 @per_cluster
 def hana_databases(data: ClusterData) -> list[HanaDatabase]:
     """Return the databases that have attributes."""
-    sids = sorted({name.split("_")[1] for _, name in attribute_history(data)})
+    sids = sorted({name.split("_")[1] for _, name in attribute_history(data, _PREFIX)})
     names = {base_name(row.id) for row in data.resources} | failed_by_resource(data).keys()
     names.update(resource.id for resource in configured_resources(data) if resource.agent)
     resources = sorted(name for name in names if _is_database(data, name))
@@ -82,24 +81,24 @@ def _has_sid(data: ClusterData, name: str, sid: str) -> bool:
 def sites_at(data: ClusterData, database: HanaDatabase, time_us: int = END_OF_TIME) -> list[HanaSite]:
     """Return the sites of a database at a time, by default at the end of the files."""
     prefix = f"hana_{database.sid}_"
-    nodes = sorted({node for node, name in attribute_history(data) if node and name.startswith(prefix)})
+    nodes = sorted({node for node, name in attribute_history(data, _PREFIX) if node and name.startswith(prefix)})
     return [site for node in nodes if (site := _site_of(data, prefix, node, time_us))]
 
 
 def _site_of(data: ClusterData, prefix: str, node: str, time_us: int) -> HanaSite | None:
-    name = _text(value_at(data, node, f"{prefix}site", END_OF_TIME))
+    name = _text(_value_at(data, node, f"{prefix}site", END_OF_TIME))
 
     def of_node(attribute: str) -> AttributeValue | None:
-        return value_at(data, node, prefix + attribute, time_us)
+        return _value_at(data, node, prefix + attribute, time_us)
 
     def of_site(attribute: str) -> AttributeValue | None:
-        return value_at(data, None, f"{prefix}site_{attribute}_{name}", time_us)
+        return _value_at(data, None, f"{prefix}site_{attribute}_{name}", time_us)
 
     def of_database(attribute: str) -> AttributeValue | None:
-        return value_at(data, None, f"{prefix}glob_{attribute}", time_us)
+        return _value_at(data, None, f"{prefix}glob_{attribute}", time_us)
 
-    host = _text(of_node("vhost") or value_at(data, node, f"{prefix}vhost", END_OF_TIME))
-    name_server = of_site("mns") or value_at(data, None, f"{prefix}site_mns_{name}", END_OF_TIME)
+    host = _text(of_node("vhost") or _value_at(data, node, f"{prefix}vhost", END_OF_TIME))
+    name_server = of_site("mns") or _value_at(data, None, f"{prefix}site_mns_{name}", END_OF_TIME)
     if _text(name_server) not in (None, node, host):
         return None
     roles = of_site("srr") or of_node("roles")
@@ -119,12 +118,17 @@ def _site_of(data: ClusterData, prefix: str, node: str, time_us: int) -> HanaSit
         role=role,
         runs=_RUNS_BY_LANDSCAPE_STATUS.get(str(status)),
         sync=sync,
+        polled=polled,
         clone_state=_text(of_node("clone_state")),
         host=host,
         replication_mode=_text(of_site("srMode") or of_node("srmode") or of_database("srmode")),
         operation_mode=_text(of_site("opMode") or of_node("op_mode") or of_database("op_mode")),
         sources=tuple(value.source for value in (sync, roles) if value and value.source),
     )
+
+
+def _value_at(data: ClusterData, node: str | None, name: str, time_us: int) -> AttributeValue | None:
+    return value_at(attribute_history(data, _PREFIX).get((node, name), []), time_us)
 
 
 def _text(value: AttributeValue | None) -> str | None:
@@ -148,34 +152,42 @@ def unregistered_site(data: ClusterData, database: HanaDatabase) -> HanaSite | N
     return next((site for site in stopped if is_node_up(data, site.node)), None)
 
 
-def refused_secondary(data: ClusterData, database: HanaDatabase) -> HanaSite | None:
-    """Return the secondary that may not take over, if the database has no primary at the end of the files."""
-    if database.resource is None or database.resource not in promoted_nowhere(data):
-        return None
-    nodes = resource_location(data, database.resource).running
-    sites = [site for site in sites_at(data, database) if site.node in nodes]
-    if any(site.is_in_sync or (site.role == PRIMARY and site.runs) for site in sites):
-        return None
-    return next((site for site in sites if site.is_out_of_sync), None)
+def times_of_changes(data: ClusterData) -> list[int]:
+    """Return the times at which the state of a site may have changed, and the end of the files."""
+    times = {END_OF_TIME}
+    for (_, name), values in attribute_history(data, _PREFIX).items():
+        if any(part in name for part in _STATE_ATTRIBUTES):
+            times.update(value.time_us for value in values)
+    return sorted(times)
 
 
-def prevents_takeover(data: ClusterData, resource: str) -> bool:
-    """Say whether the replication keeps the other site of a resource from being promoted at the end of the files."""
-    database = next((each for each in hana_databases(data) if each.resource == resource), None)
-    if database is None:
-        return False
-    if active_primary(data, database) is None:
-        return refused_secondary(data, database) is not None
-    return any(
-        site.is_out_of_sync or (site.role == PRIMARY and site.runs is False) for site in sites_at(data, database)
-    )
+def hana_readings(data: ClusterData, name: str) -> Iterator[Reading]:
+    """Yield each change in what the hook and the agent's polling say of a site."""
+    database = next(database for database in hana_databases(data) if database.name == name)
+    has_site_poll = any("_srPoll_" in attribute for _, attribute in attribute_history(data, _PREFIX))
+    poll = "srPoll" if has_site_poll else "sync_state"
+    last: dict[tuple[str, str], tuple[CopyState, AttributeValue | None]] = {}
+    for time_us in times_of_changes(data):
+        sites = sites_at(data, database, time_us)
+        for site in sites:
+            for witness, value in (("srHook", None if site.sync is site.polled else site.sync), (poll, site.polled)):
+                state = _copy_state(site, sites, value)
+                if last.get((site.node, witness)) == (state, value):
+                    continue
+                last[site.node, witness] = state, value
+                set_us, text, source, is_change = value or AttributeValue(time_us, "")
+                yield Reading(time_us, site.node, witness, state, text, source, is_change and set_us == time_us)
 
 
-def sync_label(data: ClusterData, site: HanaSite) -> str:
-    """Return "SFAIL since 12:20:56", or only the state if no line shows when it was set."""
-    if site.sync and site.sync.is_change and site.sync.time_us != END_OF_TIME:
-        return Phrase("{state} since {time}", state=site.sync.text, time=time_formatter(data)(site.sync.time_us))
-    return str(_text(site.sync))
+def _copy_state(site: HanaSite, sites: Sequence[HanaSite], value: AttributeValue | None) -> CopyState:
+    """Return what a sync state means.  A stopped primary has SFAIL, too, although it lacks nothing."""
+    state = state_of_value(HANA, _text(value))
+    if site.role == PRIMARY and state is CopyState.STALE:
+        has_successor = any(other.role == PRIMARY and other.runs and other is not site for other in sites)
+        return CopyState.DIVERGED if has_successor else CopyState.UNKNOWN
+    if state is CopyState.PRIMARY and (site.role == SECONDARY or site.runs is False):  # left over
+        return CopyState.UNKNOWN
+    return state
 
 
 def is_true(value: str) -> bool:

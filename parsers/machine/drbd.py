@@ -18,8 +18,9 @@ _PROC = lazy_compile(
 )
 _RESOURCE = lazy_compile(r"^(?P<name>[^\s:]+) (?:node-id:\d+ )?role:(?P<role>\w+)")
 _PEER = lazy_compile(r"^\s+(?P<name>[^\s:]+) (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:\w+)")
-_FIELD = lazy_compile(r"(?<!\S)(disk|peer-disk|client|peer-client|quorum|suspended|replication):([\w,-]+)")
+_FIELD = lazy_compile(r"(?<!\S)(disk|peer-disk|client|peer-client|quorum|(?:resync-)?suspended|replication):([\w,-]+)")
 _PROGRESS = lazy_compile(r"(?:\bdone:|sync'ed: *)(\d{1,3})\.")
+_OUT_OF_SYNC = lazy_compile(r"\b(?:out-of-sync|oos):(\d{1,18})\b")
 _TOKEN = lazy_compile(r'"[^"]*"|#.*|[{};]|[^\s{};"#]+')
 _OPTIONS = ("protocol", "fencing", "fence-peer", "outdate-peer", "quorum")
 
@@ -72,12 +73,16 @@ def _with_fields(row: DrbdConnection, line: str, source: Source) -> DrbdConnecti
             row = row._replace(has_quorum=False)
         elif name == "suspended" and value != "no":
             row = row._replace(suspended=value)
+        elif name == "resync-suspended" and value != "no":
+            row = row._replace(paused_by=value)
         elif name == "replication" and value != "Established":
             row = row._replace(replication=row.replication or value)
         elif _overrides_disk_state(name, row.disk):
             row = row._replace(disk=state, disk_source=source)
         elif name.startswith("peer-") and _overrides_disk_state(name.removeprefix("peer-"), row.peer_disk):
             row = row._replace(peer_disk=state, peer_disk_source=source)
+    if amount := _OUT_OF_SYNC.search(line):
+        row = row._replace(out_of_sync_kib=row.out_of_sync_kib + int(amount[1]))
     progress = _PROGRESS.search(line)
     return row._replace(synced_percent=int(progress[1])) if progress else row
 

@@ -29,6 +29,7 @@ from ha_report.wording.statements import WordedFact
 from reports.content.event_table import EventRow, EventTable
 from reports.content.metric_charts import NodeCharts
 from reports.content.node_cards import NodeCard
+from reports.content.replication_data import CopyPeriod, GapEntry
 from reports.incident_list.model import IncidentEntry
 from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
 
@@ -225,6 +226,8 @@ class Report(Summary):
     facts: tuple[WordedFact, ...] = ()
     placement: tuple[Placement, ...] = ()
     charts: tuple[NodeCharts, ...] = ()
+    copies: tuple[CopyPeriod, ...] = ()
+    replication_gaps: tuple[GapEntry, ...] = ()
     hana_periods: tuple[HanaPeriod, ...] = ()
     downtime: tuple[Downtime, ...] = ()
     settings: tuple[ConfigurationRow, ...] = ()

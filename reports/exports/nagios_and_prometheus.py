@@ -48,7 +48,8 @@ def status_of(state: ServiceState) -> PluginStatus:
         or any(outage.trouble in CERTAIN_TROUBLES for outage in state.outages)
     ):
         return PluginStatus.CRITICAL
-    if state.has_trouble or state.hidden or state.fence_devices_down or state.drbd_degraded or state.failing_daemons:
+    lacks_copy = state.drbd_degraded or state.out_of_sync
+    if state.has_trouble or state.hidden or state.fence_devices_down or lacks_copy or state.failing_daemons:
         return PluginStatus.WARNING
     return PluginStatus.UNKNOWN if is_state_unknown(state) else PluginStatus.OK
 

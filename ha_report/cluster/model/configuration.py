@@ -344,6 +344,8 @@ class DrbdConnection(NamedTuple):
     suspended: str | None = None  # why all I/O is frozen: "fencing", "quorum", "no-data", "user"; "yes" in /proc/drbd
     replication: str | None = None  # of the first volume that is not "Established"; /proc/drbd has it in `state`
     status_source: Source | None = None  # the line of the resource, which the rows of all its peers share
+    paused_by: str | None = None  # what holds up the synchronization: "user", "peer", "dependency"
+    out_of_sync_kib: int = 0
 
 
 class DrbdResource(NamedTuple):

@@ -70,6 +70,12 @@ def unhealthy_state(connection: DrbdConnection) -> str | None:
     )
 
 
+def has_differing_blocks(connection: DrbdConnection) -> bool:
+    """Say whether two disks that count as up to date differ, as an online verification finds."""
+    are_up_to_date = connection.disk == connection.peer_disk == UP_TO_DATE
+    return connection.out_of_sync_kib > 0 and are_up_to_date and not unhealthy_state(connection)
+
+
 @per_cluster
 def drbd_statuses(data: ClusterData) -> dict[str, list[DrbdStatus]]:
     """Return the last status of each node for each resource that is up there."""
@@ -93,6 +99,8 @@ def devices_in_sync(data: ClusterData) -> list[str]:
     rows = [row for _, row in drbd_connections(data)]
     for row in rows:
         if not is_connected(row) or unhealthy_state(row) or {row.disk, row.peer_disk} - {None} != {UP_TO_DATE}:
+            return []
+        if has_differing_blocks(row):
             return []
     return list(dict.fromkeys(row.device for row in rows))
 

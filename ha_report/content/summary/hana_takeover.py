@@ -4,6 +4,8 @@ from collections.abc import Collection
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of, states_of
+from ha_report.copies.model import CopyState
+from ha_report.copies.states import copy_at
 from ha_report.history.last_state import resource_location
 from ha_report.translation import Phrase
 from ha_report.vendors.hana_replication import PRIMARY, HanaSite, active_primary, hana_databases, sites_at
@@ -21,7 +23,11 @@ def takeover_lines(data: ClusterData, without_replica: Collection[str]) -> dict[
         site, sid = others[0], database.sid.upper()
         if obstacle := _obstacle(data, resource, site):
             lines[resource] = StateLine("doubtful", Phrase("HANA {sid} cannot fail over", sid=sid), obstacle)
-        elif site.is_in_sync and site.runs and resource not in without_replica:
+        elif (
+            copy_at(data, resource, site.node).state is CopyState.IN_SYNC
+            and site.runs
+            and resource not in without_replica
+        ):
             text = Phrase("running on {node}, in sync (SOK)", node=site.node)
             lines[resource] = StateLine("good", Phrase("Secondary of HANA {sid}", sid=sid), text)
     return lines
@@ -32,7 +38,7 @@ def _obstacle(data: ClusterData, resource: str, site: HanaSite) -> str | None:
         return Phrase("{node} is not registered as a secondary", node=site.node)
     if site.runs is False or site.node not in resource_location(data, resource).running:
         return Phrase("no secondary is running on {node}", node=site.node)
-    if site.is_out_of_sync:
+    if copy_at(data, resource, site.node).state is CopyState.STALE:
         return Phrase("{node} is out of sync (SFAIL)", node=site.node)
     preference = (parameters_of(data, resource) or {}).get("PREFER_SITE_TAKEOVER", "")
     if preference.lower() == "never":

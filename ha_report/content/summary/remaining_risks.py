@@ -12,6 +12,7 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.copies.gaps import lasting_gaps
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import resource_location
@@ -19,6 +20,7 @@ from ha_report.history.service_state import ServiceState, impaired_resources
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
+from ha_report.wording.copy_sentences import gap_clause
 from reports.summary.summary_data import StateLine, Verdict
 from reports.text.formatting import list_text
 
@@ -87,12 +89,18 @@ def _fencing_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[Stat
 
 def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
     names = [name for name in _promoted_resources(data) if _lacks_replica(data, name)]
+    gaps = lasting_gaps(data)
     if has_hana(data):
         from ha_report.content.summary.hana_takeover import takeover_lines  # noqa: PLC0415 - only for HANA
 
         lines = takeover_lines(data, names)
         yield from lines.values()
         names = [name for name in names if name not in lines]
+        gaps = [gap for gap in gaps if gap.resource not in lines]
+    for gap in gaps:
+        label = Phrase("Replication") if gap.spares or gap.copy.is_disputed else Phrase("Without a spare")
+        if gap.resource not in names:
+            yield StateLine("doubtful", label, gap_clause(gap))
     if names:
         yield StateLine("doubtful", Phrase("No replica to take over"), list_text(names))
 

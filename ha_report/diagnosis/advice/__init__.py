@@ -80,7 +80,9 @@ from ha_report.diagnosis.advice.repair_by_hand import (
     rebuild_replica,
     recover_crashed_primary,
     repair_file_system,
+    unlock_postgresql,
 )
+from ha_report.diagnosis.advice.replicas import choose_etcd_seed
 from ha_report.diagnosis.advice.resources import (
     CLEAN_UP,
     CLONE_ATTRIBUTES,

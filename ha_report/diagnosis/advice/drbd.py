@@ -13,9 +13,9 @@ from ha_report.cluster.nodes.drbd_status import (
     drbd_statuses,
     split_off_copy,
 )
+from ha_report.copies.drbd_health import cluster_resource_of, is_numbered
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import storage
-from ha_report.history.drbd_health import cluster_resource_of, is_numbered
 from ha_report.history.last_state import promoted_nodes
 from ha_report.translation import Phrase
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
+from ha_report.copies.model import Copy
 from ha_report.diagnosis.advice import Command, cleanup, sap, start_cluster
 from ha_report.history.last_state import is_node_up
 from ha_report.translation import Phrase
@@ -48,7 +49,7 @@ def registration_steps(data: ClusterData, database: HanaDatabase, former: HanaSi
     yield cleanup(data, str(database.resource), former.node)
 
 
-def steps_without_primary(data: ClusterData, secondary: HanaSite, former: str | None) -> Iterator[str]:
+def steps_without_primary(data: ClusterData, secondary: Copy, former: str | None) -> Iterator[str]:
     """Yield the steps for a secondary that may not take over.  No command forces it: what it lacks is not known."""
     if former and not is_node_up(data, former):
         yield Phrase(

@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import machine_facts
 from ha_report.cluster.nodes.drbd_status import drbd_connections
-from ha_report.history.drbd_health import cluster_resource_of
+from ha_report.copies.drbd_health import cluster_resource_of
 from ha_report.history.last_state import resource_location
 
 _Names = Mapping[str, str]

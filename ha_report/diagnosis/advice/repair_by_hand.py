@@ -15,11 +15,13 @@ from ha_report.cluster.config.lookups import clone_of, parameters_of, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, between, results_of
 from ha_report.cluster.model.core import PROMOTED, OcfRc
 from ha_report.cluster.operations.model import Failure
+from ha_report.copies.drbd_health import is_last_copy
+from ha_report.copies.model import CopyState
+from ha_report.copies.states import copies_at, only_current_copy
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
-from ha_report.history.drbd_health import is_last_copy
 from ha_report.history.last_state import last_promoted_node, promoted_nodes, resource_location
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
@@ -115,7 +117,8 @@ def recover_crashed_primary(data: ClusterData, resource: str, node: str) -> Iter
     """
     location = resource_location(data, resource)
     is_known = location.every_node_known and not location.unknown and set(location.possibly) <= {node}
-    if node in location.running or not is_known or last_promoted_node(data, resource) not in (node, None):
+    primaries = {copy.node for copy in copies_at(data, resource) if copy.state is CopyState.PRIMARY}
+    if node in location.running or not is_known or {*primaries, last_promoted_node(data, resource)} - {node, None}:
         yield from rebuild_replica(data, resource, node)
         return
     configured = parameters_of(data, resource) or {}
@@ -137,6 +140,9 @@ def rebuild_replica(data: ClusterData, resource: str, node: str) -> Iterator[str
     """Yield the step to give a PostgreSQL server a fresh copy of the primary's data; none if it is running."""
     if node in resource_location(data, resource).running:
         return
+    if only_current_copy(data, resource) == node:
+        yield _keep_only_copy(node)
+        return
     primary = next(iter(promoted_nodes(data, resource)), None)
     step = Phrase(
         "To follow the primary, {node} needs pg_rewind or a fresh copy. With PostgreSQL stopped on {node}, move its data"
@@ -153,7 +159,11 @@ def rebuild_replica(data: ClusterData, resource: str, node: str) -> Iterator[str
 
 def keep_newest_data(data: ClusterData, resource: str) -> Iterator[str]:
     """Yield the steps to find out which PostgreSQL server has the latest changes, before any are lost."""
-    if promoted := promoted_nodes(data, resource):
+    promoted = promoted_nodes(data, resource)
+    if not promoted and (node := only_current_copy(data, resource)):
+        yield _keep_only_copy(node)
+        return
+    if promoted:
         yield Phrase(
             "Leave {nodes} promoted: new changes are being written there. A former primary may have changes that it never"
             " sent, so save its data before pg_rewind or pg_basebackup. Compare the timelines and checkpoints:",
@@ -165,6 +175,31 @@ def keep_newest_data(data: ClusterData, resource: str) -> Iterator[str]:
             " with. Compare the timelines first, and then the checkpoints:"
         )
     yield databases.POSTGRESQL_DATA.fill(**_postgresql_settings(data, resource)).on(Phrase("each node"))
+
+
+def _keep_only_copy(node: str) -> str:
+    return Phrase("{node} has the only current data: do not rebuild it, and promote no other node.", node=node)
+
+
+def unlock_postgresql(data: ClusterData, resource: str, node: str, lock: str | None = None) -> Iterator[str]:
+    """Yield the steps that let a former primary start although pgsql has left its lock file; none if it is running."""
+    if node in resource_location(data, resource).running:
+        return
+    if only_current_copy(data, resource) == node:
+        step = Phrase(
+            "If no other node has been promoted since, remove the lock file, so that it can be the primary again:"
+        )
+        yield Phrase.joined([_keep_only_copy(node), step])
+    else:
+        yield from keep_newest_data(data, resource)
+        yield from rebuild_replica(data, resource, node)
+        yield Phrase(
+            "Remove the lock file only once {node} has a fresh copy, or if no other node was promoted after it. Otherwise"
+            " changes are lost:",
+            node=node,
+        )
+    directory = (parameters_of(data, resource) or {}).get("tmpdir", "/var/lib/pgsql/tmp")
+    yield databases.REMOVE_POSTGRESQL_LOCK.fill(lock=lock or f"{directory}/PGSQL.lock").on(node)
 
 
 def _postgresql_settings(data: ClusterData, resource: str) -> dict[str, str]:

@@ -95,7 +95,7 @@ def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage
     if trouble.period is None:
         return []
     others = related_messages(data, trouble.node, trouble.period, trouble.speakers)
-    if trouble.failure is None:
+    if trouble.failure is None and trouble.kind is not TroubleKind.REPLICATION:
         return others
     ignored = {"systemd", *optional_commands(data, trouble.node, trouble.agent)}
     said = [message for message in evidence_on(data, trouble).said if message.program not in ignored]

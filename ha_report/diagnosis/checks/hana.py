@@ -89,12 +89,14 @@ def _takeover_preference(data: ClusterData, resource: ConfiguredResource) -> Ver
     name = "PREFER_SITE_TAKEOVER"
     value, sources = resource.parameters.get(name), [resource.parameter_sources.get(name)]
     steps = set_parameter(data, resource.id, name, "true")
-    if value is None or is_switched_on(resource, name):
+    if is_switched_on(resource, name) or (value is None and not is_configuration_complete(data)):
         yield PASSED
-    elif value.lower() == "never":
+    elif value and value.lower() == "never":
         yield Violation("never", sources, steps, resource=resource.id)
     elif _is_cost_optimised(data):
         yield PASSED
+    elif value is None:  # the agents give it no default, whatever their meta-data says
+        yield Violation("unset", [resource.source], steps, resource=resource.id)
     else:
         yield Violation("local", sources, steps, resource=resource.id, value=value)
 

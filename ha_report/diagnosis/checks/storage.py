@@ -11,9 +11,12 @@ from ha_report.cluster.model.node_system import Setting
 from ha_report.cluster.nodes.drbd_status import (
     drbd_connections,
     drbd_statuses,
+    has_differing_blocks,
     is_connected,
 )
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
+from ha_report.copies.drbd_health import is_paused
+from ha_report.copies.states import copies_at
 from ha_report.diagnosis.advice import (
     add_colocation,
     add_order,
@@ -48,6 +51,7 @@ from ha_report.knowledge.checks import check_texts
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.cib.values import is_true, line_of, whole_number
 from ha_report.placement.cib_at_time import latest_cib
+from ha_report.wording.copy_sentences import witness_words
 
 _CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
 
@@ -122,6 +126,8 @@ def _drbd_violation(data: ClusterData, node: str | None, connection: DrbdConnect
         return Violation(
             "suspended", [connection.status_source or connection.source], steps, node=node, device=connection.device
         )
+    if has_differing_blocks(connection) or is_paused(connection):
+        return Violation("differs", [connection.source], steps, node=node, device=connection.device)
     if is_connected(connection) and connection.disk in ("UpToDate", "Diskless", None):
         return None
     if connection.disk in ("Inconsistent", "Outdated"):
@@ -241,7 +247,11 @@ def _check_hana_replication(data: ClusterData) -> Verdicts:
         )
         modes = _hana_attributes(data, re.compile(rf"hana_{re.escape(sid)}_(?:(?:glob_)?srmode|site_srMode_.+)"))
         steps, verify = [sap.HANA_REPLICATION.fill(sid=sid)], [watch_attributes(data)]
-        if "SFAIL" in states:
+        disputed = [copy for copy in copies_at(data, resource.id) if copy.is_disputed and not copy.counts_as_broken]
+        if disputed:
+            sources, state = [*disputed[0].sources, states.get("SFAIL")], witness_words(disputed[0])
+            yield Violation("disputed", sources, steps, resource=resource.id, node=disputed[0].node, state=state)
+        elif "SFAIL" in states:
             level = failing_if("SOK" not in states)  # else the hook and the agent disagree, or there is a third site
             yield Violation("failed", [states["SFAIL"]], steps, at_most=level, verify=verify, resource=resource.id)
         elif "async" in modes and not {"sync", "syncmem"} & modes.keys():

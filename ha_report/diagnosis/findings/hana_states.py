@@ -8,21 +8,22 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.node_network import last_networks
 from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.cluster.operations.model import Failure
-from ha_report.diagnosis.advice import sap, watch_attributes
+from ha_report.copies.gaps import lasting_gaps
+from ha_report.copies.model import Copy
+from ha_report.copies.states import copy_at, refused_copies
+from ha_report.diagnosis.advice import Command, cleanup, sap, watch_attributes
 from ha_report.diagnosis.advice.hana import registration_steps, steps_without_primary
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.from_cause import draft_for
 from ha_report.diagnosis.findings.from_failures import finding_from
-from ha_report.diagnosis.findings.state_clauses import unpromoted_clause
-from ha_report.facts.all_facts import facts_of_resource
-from ha_report.facts.model import FactKind
-from ha_report.history.last_state import is_node_up, last_promoted_node
+from ha_report.diagnosis.findings.promotion_waits import former_primary, refusal_finding
+from ha_report.diagnosis.findings.replication_gaps import gap_finding, latest_gaps, network_parts
+from ha_report.history.last_state import is_node_up
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
-from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.vendors.hana_replication import (
     PRIMARY,
@@ -33,20 +34,16 @@ from ha_report.vendors.hana_replication import (
     active_primary,
     hana_databases,
     is_true,
-    refused_secondary,
     sites_at,
-    sync_label,
     unregistered_site,
 )
-from ha_report.vendors.hana_sync_losses import SyncLoss, network_change_before, past_sync_losses
+from ha_report.wording.copy_sentences import copy_label
 from ha_report.wording.phrases import listed
-from ha_report.wording.times import time_formatter
 
 _NEEDS_SYNC = Phrase(
     "The agent starts and promotes a database only if the replication state shows which database has the latest data."
 )
 _LOCAL_BRIDGES = ("virbr", "docker", "podman", "cni", "br-")  # these have no carrier while no guest runs
-_MAX_PAST_LOSSES = 3
 _NO_FAILOVER = Phrase("Until that is fixed, the cluster will not fail over to the other database.")
 
 
@@ -56,9 +53,9 @@ def hana_findings(data: ClusterData) -> Iterator[Finding]:
     for database in hana_databases(data):
         if finding := _finding_of(data, database):
             yield finding._replace(verify=verify, references=("SAPHanaSR(7), SAPHanaSR-showAttr(8)",))
-        losses = [loss for loss in past_sync_losses(data, database) if data.asked.holds(loss.begin_us)]
-        for loss in losses[-_MAX_PAST_LOSSES:]:
-            yield _past_loss(data, loss)
+        for gap in latest_gaps(data, database.name):
+            if gap.end_us or not finding:
+                yield gap_finding(data, gap)
 
 
 def _finding_of(data: ClusterData, database: HanaDatabase) -> Finding | None:
@@ -70,9 +67,10 @@ def _finding_of(data: ClusterData, database: HanaDatabase) -> Finding | None:
         return _two_primaries(data, database, running)
     if standalone := [site for site in sites if site.role == STANDALONE]:
         return _with_failures(data, database, standalone, _standalone(data, database, standalone))
-    if secondary := refused_secondary(data, database):
-        return _no_takeover(data, str(database.resource), secondary)
-    if behind := [site for site in sites if site.sync and site.sync.text == "SFAIL"]:
+    if refused := refused_copies(data, database.name):
+        return _no_takeover(data, database.name, refused[0])
+    disputed = {gap.copy.node for gap in lasting_gaps(data, database.name) if gap.copy.is_disputed}
+    if behind := [site for site in sites if site.sync and site.sync.text == "SFAIL" and site.node not in disputed]:
         are_all_primaries = all(site.role == PRIMARY for site in sites)  # then the agent may refuse to start either
         affected = sites if are_all_primaries else behind
         return _with_failures(data, database, affected, _out_of_sync(data, database, behind))
@@ -95,6 +93,7 @@ def _with_failures(data: ClusterData, database: HanaDatabase, sites: Sequence[Ha
     is_consequence = is_stopped_secondary and any(
         not is_cleaned_up(data, failure) for failure in failures_at(data, str(database.resource), sites[0].node)
     )
+    gap_ids = (gap.id for gap in lasting_gaps(data, database.name) if gap.copy.node == sites[0].node)
     return draft_for(state)._replace(
         title=state.clause,
         cause=state.details,
@@ -102,7 +101,7 @@ def _with_failures(data: ClusterData, database: HanaDatabase, sites: Sequence[Ha
         confidence=CERTAIN,
         node=state.node or sites[0].node,
         parts=(*state.parts, Part(Aspect.MEANING, _NO_FAILOVER)),
-        claim=Claim(lacks_redundancy=not is_consequence),
+        claim=Claim(lacks_redundancy=not is_consequence, trouble_id=next(gap_ids, None)),
     )
 
 
@@ -133,6 +132,11 @@ def _unregistered(data: ClusterData, database: HanaDatabase, former: HanaSite, p
                 **words,
             ),
         )
+        if any(not is_cleaned_up(data, failure) for failure in failures_at(data, database.name, former.node)):
+            steps += (
+                Phrase("Otherwise clear the failure, so that the agent starts on {former} and registers it:", **words),
+                Command(cleanup(data, database.name, former.node).removeprefix("$ "), "destroys"),
+            )
     elif parameters:
         sentences.append(Phrase("With AUTOMATED_REGISTER=false, the agent leaves the registration to you."))
     return Cause(
@@ -146,31 +150,11 @@ def _unregistered(data: ClusterData, database: HanaDatabase, former: HanaSite, p
     )
 
 
-def _no_takeover(data: ClusterData, resource: str, secondary: HanaSite) -> Finding:
-    former = last_promoted_node(data, resource)
-    if former == secondary.node:
-        former = None
-    outages = [fact for fact in facts_of_resource(data, resource, FactKind.NOT_PROMOTED) if fact.lasts]
-    since_us = outages[-1].span[0] if outages and outages[-1].time_us else None
-    return Finding(
-        confidence=CERTAIN,
-        title=Phrase(
-            "{state}: {node} is out of sync ({sync}), so it may not take over",
-            state=unpromoted_clause(data, resource),
-            node=secondary.node,
-            sync=sync_label(data, secondary),
-        ),
-        cause=Phrase(
-            "The agent refuses on purpose: {node|the former primary} may have changes that were not replicated.",
-            node=former,
-        ),
-        resource=resource,
-        node=secondary.node,
-        time=utc(since_us or None),
-        parts=(*_network_parts(data, secondary), *_dead_link_parts(data)),
+def _no_takeover(data: ClusterData, resource: str, secondary: Copy) -> Finding:
+    return refusal_finding(data, resource, secondary)._replace(
+        parts=(*network_parts(data, secondary), *_dead_link_parts(data)),
         evidence=(*quotes(data, secondary.sources[:1]), *status_line_of(data, "SFAIL")),
-        remedy=tuple(steps_without_primary(data, secondary, former)),
-        claim=Claim(resources=(resource,)),
+        remedy=tuple(steps_without_primary(data, secondary, former_primary(data, resource))),
     )
 
 
@@ -194,7 +178,7 @@ def _standalone(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaS
 
 
 def _out_of_sync(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Cause:
-    primary = active_primary(data, database)
+    primary, copy = active_primary(data, database), copy_at(data, database.name, sites[0].node)
     return Cause(
         kind=CauseKind.STATE,
         basis=Basis.STATED,
@@ -202,10 +186,10 @@ def _out_of_sync(data: ClusterData, database: HanaDatabase, sites: Sequence[Hana
         clause=Phrase(
             "HANA's system replication is broken: {nodes} is not in sync ({sync})",
             nodes=listed(site.node for site in sites),
-            sync=sync_label(data, sites[0]),
+            sync=copy_label(data, copy) if copy.counts_as_broken else "SFAIL",
         ),
         node=sites[0].node,
-        parts=(*_network_parts(data, sites[0]), *_dead_link_parts(data)),
+        parts=(*network_parts(data, copy), *_dead_link_parts(data)),
         evidence=status_line_of(data, "SFAIL"),
         fix=(
             Phrase("Ask the primary why. A secondary normally catches up once it runs and can reach the primary:"),
@@ -229,30 +213,6 @@ def _two_primaries(data: ClusterData, database: HanaDatabase, sites: Sequence[Ha
             Phrase("Register neither site until you know which one the clients have written to."),
         ),
     )
-
-
-def _past_loss(data: ClusterData, loss: SyncLoss) -> Finding:
-    clock = time_formatter(data)
-    return Finding(
-        severity="warning",
-        confidence=CERTAIN,
-        title=Phrase(
-            "HANA on {node} was out of sync (SFAIL) from {begin} to {end}, and could not have taken over",
-            node=loss.site.node,
-            begin=clock(loss.begin_us),
-            end=clock(loss.end_us),
-        ),
-        node=loss.site.node,
-        time=utc(loss.begin_us),
-        parts=tuple(_network_parts(data, loss.site)),
-        evidence=quotes(data, loss.site.sources[:1]),
-        claim=Claim(over_us=loss.end_us),
-    )
-
-
-def _network_parts(data: ClusterData, site: HanaSite) -> Iterator[Part]:
-    if change := network_change_before(data, site):
-        yield Part(Aspect.OPEN, change.sentence, quotes(data, change.sources))
 
 
 def _dead_link_parts(data: ClusterData) -> Iterator[Part]:

@@ -22,8 +22,12 @@ from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, ResourceState, base_name
 from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.cluster.operations.folded_failures import failures
+from ha_report.copies.agent_tables import HANA
+from ha_report.copies.services import replicated_resources
+from ha_report.copies.states import refused_copies
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.promotion_waits import wait_finding, waits_for_failed_start
 from ha_report.diagnosis.findings.state_clauses import (
     despite_running,
     not_started_clause,
@@ -32,7 +36,6 @@ from ha_report.diagnosis.findings.state_clauses import (
 )
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
-from ha_report.diagnosis.rules.held_back.unfit_spares import is_hana_out_of_sync
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_down_now
 from ha_report.knowledge.confidence import LIKELY
@@ -50,9 +53,21 @@ _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 def ticket_and_promotion_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Report why resources without any failure do not run, if the configuration and the state prove it."""
     forbidden = {finding.resource: finding for finding in _forbidden_promotion_findings(data, stopped)}
+    forbidden |= {finding.resource: finding for finding in _waiting_agent_findings(data, stopped)}
     yield from forbidden.values()
     yield from (finding for finding in _unpromoted_clone_findings(data, stopped) if finding.resource not in forbidden)
     yield from _missing_ticket_findings(data, stopped)
+
+
+def _waiting_agent_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
+    """Yield findings for clones whose agent waits for another node's copy."""
+    if is_blocked_by_lost_quorum(data) or unclean_nodes(data):
+        return
+    for name, instances in _unpromoted_clones(data).items():
+        if finding := wait_finding(data, name):
+            clone = instances[0].parent or name
+            dependents = (other for other in stopped if _is_colocated_with_promoted(data, other, clone))
+            yield finding._replace(claim=Claim(resources=(name, *dependents)))
 
 
 def _forbidden_promotion_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
@@ -218,7 +233,8 @@ def _unpromoted_clones(data: ClusterData) -> dict[str, list[ResourceState]]:
         for name, instances in instances_by_name.items()
         if not any(instance.role in PROMOTED for instance in instances)
         and name not in stopped_as_configured(data)
-        and not is_hana_out_of_sync(data, name)
+        and not (replicated_resources(data).get(name) is HANA and refused_copies(data, name))
+        and not waits_for_failed_start(data, name)
     }
 
 

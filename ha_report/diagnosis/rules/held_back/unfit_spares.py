@@ -4,11 +4,12 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import properties_of
-from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.copies.states import copies_at
 from ha_report.diagnosis.advice import watch_attributes
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, outage_chains
 from ha_report.diagnosis.reason_chain.origins import latest_answers, with_origins
+from ha_report.history.last_state import resource_location
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cib_at_time import latest_evaluation
@@ -46,7 +47,7 @@ def unpromotable_replica_findings(data: ClusterData) -> Iterator[Finding]:
             for reason in answer.reasons
             if reason.kind == "no-promotion-score" and reason.value
         ]
-        if replicas and len(scores) == len(replicas) and not is_hana_out_of_sync(data, name):
+        if replicas and len(scores) == len(replicas) and not _is_out_of_sync(data, name):
             finding = _finding(data, Phrase("No replica of {resource} can take over", resource=name), scores)
             steps = (
                 Phrase(
@@ -57,13 +58,13 @@ def unpromotable_replica_findings(data: ClusterData) -> Iterator[Finding]:
             yield finding._replace(resource=name, remedy=steps)
 
 
-def is_hana_out_of_sync(data: ClusterData, resource: str) -> bool:
-    """Say whether HANA's replication explains the promotion scores of a resource.  Its own rule reports that."""
-    if not has_hana(data):
-        return False
-    from ha_report.vendors.hana_replication import prevents_takeover  # noqa: PLC0415 - only for HANA
-
-    return prevents_takeover(data, resource)
+def _is_out_of_sync(data: ClusterData, resource: str) -> bool:
+    """Say whether the state of the copies explains the promotion scores.  The rules on replication report that."""
+    return any(
+        copy.counts_as_broken
+        for copy in copies_at(data, resource)
+        if copy.node in resource_location(data, resource).running
+    )
 
 
 def _finding(data: ClusterData, subject: str, reasons: list[Reason]) -> Finding:

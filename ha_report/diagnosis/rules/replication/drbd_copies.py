@@ -16,16 +16,19 @@ from ha_report.cluster.nodes.drbd_status import (
     is_connected,
     unhealthy_state,
 )
-from ha_report.diagnosis.advice import storage
-from ha_report.diagnosis.advice.drbd import show_drbd
-from ha_report.diagnosis.rule_definition import rule
-from ha_report.history.drbd_health import (
+from ha_report.copies.drbd_health import (
     DrbdCopy,
+    is_numbered,
+    is_paused,
     logged_suspensions,
     quorum_losses,
     stale_copies,
     unhealthy_connections,
 )
+from ha_report.copies.model import CopyState
+from ha_report.diagnosis.advice import storage
+from ha_report.diagnosis.advice.drbd import show_drbd
+from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.times import utc
@@ -47,7 +50,11 @@ def drbd_out_of_sync(data: ClusterData) -> Iterator[Finding]:
     for reports in grouped(copies, lambda copy: copy.device).values():
         named = [copy for copy in reports if copy.node] or reports  # DRBD 8 does not name its peer
         for node_copies in grouped(named, lambda copy: copy.node).values():
-            yield _stale_finding(data, max(node_copies, key=lambda copy: copy.synced_percent or 0))
+            yield _stale_finding(data, max(node_copies, key=_synced_percent))
+
+
+def _synced_percent(copy: DrbdCopy) -> int:
+    return (copy.connection and copy.connection.synced_percent) or 0
 
 
 def _stale_finding(data: ClusterData, copy: DrbdCopy) -> Finding:
@@ -66,13 +73,45 @@ def _stale_finding(data: ClusterData, copy: DrbdCopy) -> Finding:
         ),
         verify=(Phrase("All disks must be UpToDate:"), storage.DRBD_DISKS),
     )
-    if copy.synced_percent is None:
+    row = copy.connection
+    if row and copy.state is CopyState.DIVERGED:
+        title = Phrase(
+            "DRBD's copy of {device} on {node} is UpToDate, but differs from its peer in {amount} KiB",
+            amount=row.out_of_sync_kib,
+            **words,
+        )
+        return _differing_finding(finding._replace(title=title), row)
+    if row and is_paused(row):
+        return _paused_finding(finding, row)
+    if row is None or row.synced_percent is None:
         return finding
     return finding._replace(
         confidence=CERTAIN,
-        cause=Phrase("DRBD is still synchronizing it: {percent}% is done.", percent=copy.synced_percent),
+        cause=Phrase("DRBD is still synchronizing it: {percent}% is done.", percent=row.synced_percent),
         remedy=(Phrase("Keep the up-to-date node running until the synchronization has finished."),),
     )
+
+
+def _differing_finding(finding: Finding, row: DrbdConnection) -> Finding:
+    meaning = Phrase("DRBD does not repair such blocks by itself, and would still promote this copy.")
+    step = Phrase(
+        "Find out which disk has the right data. Then resynchronize, as the DRBD User's Guide describes for online"
+        " verification."
+    )
+    check = Phrase("No blocks may be out of sync:")
+    command = storage.DRBD_STATE if is_numbered(row.device) else storage.DRBD_STATISTICS.fill(drbd_resource=row.device)
+    return finding._replace(parts=(Part(Aspect.MEANING, meaning),), remedy=(step,), verify=(check, command))
+
+
+def _paused_finding(finding: Finding, row: DrbdConnection) -> Finding:
+    finding = finding._replace(
+        title=Phrase("{title}: {why}", title=finding.title, why=Phrase("its synchronization is paused"))
+    )
+    if "user" not in (row.paused_by or ""):
+        return finding
+    step = Phrase("It was paused by a command. If the reason for that is gone, resume it:")
+    command = storage.RESUME_DRBD_SYNC.fill(drbd_resource=row.device).on(Phrase("each node"))
+    return finding._replace(confidence=CERTAIN, remedy=(step, command))
 
 
 @rule("drbd-no-quorum")

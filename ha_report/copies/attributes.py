@@ -1,7 +1,7 @@
-"""The values that HANA's agents and hooks gave their attributes over time, from logs, statuses and CIBs."""
+"""The values that agents gave their attributes over time, from logs, statuses and CIBs."""
 
 from bisect import bisect_right
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -12,9 +12,8 @@ from ha_report.cluster.event_lookups import END_OF_TIME, events_of, time_or_end
 from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
 
-_PREFIX = "hana_"
 _NAME_IN_ID = lazy_compile(r"hana_\w{3}_(?:site|glob)_.+")  # crm_attribute ends the id of a new pair with its name
-_OLD_VALUE = lazy_compile(r": (\S+) -> ")
+_OLD_VALUE = lazy_compile(r": (\S+?) ?->")
 _UNSET = ("(unset)", "(null)", "")
 _Key = tuple[str | None, str]  # the node, or None for a property of the cluster, and the name
 
@@ -28,18 +27,17 @@ class AttributeValue(NamedTuple):
     is_change: bool = False  # it was set at that time, and not only seen
 
 
-def value_at(data: ClusterData, node: str | None, name: str, time_us: int) -> AttributeValue | None:
+def value_at(values: Sequence[AttributeValue], time_us: int) -> AttributeValue | None:
     """Return the value of an attribute at a time; None if it had none, or if that is not known."""
-    values = attribute_history(data).get((node, name), [])
     index = bisect_right(values, time_us, key=attrgetter("time_us"))
     return values[index - 1] if index and values[index - 1].text not in _UNSET else None
 
 
 @per_cluster
-def attribute_history(data: ClusterData) -> dict[_Key, list[AttributeValue]]:
-    """Return the successive values of each attribute."""
+def attribute_history(data: ClusterData, prefix: str) -> dict[_Key, list[AttributeValue]]:
+    """Return the successive values of each attribute whose name begins with `prefix`."""
     history: dict[_Key, list[AttributeValue]] = {}
-    readings = (*_logged_values(data), *_patched_values(data), *_saved_values(data))
+    readings = (*_logged_values(data, prefix), *_patched_values(data, prefix), *_saved_values(data, prefix))
     for key, value in sorted(readings, key=lambda reading: reading[1].time_us):
         values = history.setdefault(key, [])
         if not values or values[-1].text != value.text:
@@ -49,11 +47,11 @@ def attribute_history(data: ClusterData) -> dict[_Key, list[AttributeValue]]:
     return history
 
 
-def _logged_values(data: ClusterData) -> Iterator[tuple[_Key, AttributeValue]]:
+def _logged_values(data: ClusterData, prefix: str) -> Iterator[tuple[_Key, AttributeValue]]:
     seen = set()
     log_begins = {entry.path: entry.first_time_us for entry in data.inputs}
-    for event in events_of(data, "attribute-changed"):
-        if not (event.reason and event.value and event.reason.startswith(_PREFIX)):
+    for event in events_of(data, "attribute-changed", "data-status-changed"):
+        if not (event.reason and event.value and event.reason.startswith(prefix)):
             continue
         key, source, old = (event.node, event.reason), Source(event.file, event.line), _OLD_VALUE.search(event.text)
         if old and key not in seen and (begin_us := log_begins.get(event.file)):
@@ -62,25 +60,26 @@ def _logged_values(data: ClusterData) -> Iterator[tuple[_Key, AttributeValue]]:
         yield key, AttributeValue(time_or_end(event), event.value, source, is_change=bool(old and old[1] not in _UNSET))
 
 
-def _patched_values(data: ClusterData) -> Iterator[tuple[_Key, AttributeValue]]:
+def _patched_values(data: ClusterData, prefix: str) -> Iterator[tuple[_Key, AttributeValue]]:
     for patch in patches_of(data):
         for edit in patch.edits:
             own_id = edit.path[-1][1] if edit.path else None
             for pair in edit.element.iter():  # the element of a changed or deleted pair has no tag
-                if name := _NAME_IN_ID.search(str(pair.get("name") or pair.get("id") or own_id)):
+                name = _NAME_IN_ID.search(str(pair.get("name") or pair.get("id") or own_id))
+                if name and name[0].startswith(prefix):
                     text = "" if edit.action == DELETE else pair.get("value", "")
                     yield (None, name[0]), AttributeValue(patch.time_us, text, edit.source, is_change=True)
 
 
-def _saved_values(data: ClusterData) -> Iterator[tuple[_Key, AttributeValue]]:
+def _saved_values(data: ClusterData, prefix: str) -> Iterator[tuple[_Key, AttributeValue]]:
     """Yield the values in statuses and CIBs.  Those without a time count only for the end of the files."""
     for name, text in properties_of(data).items():
-        if name.startswith(_PREFIX):
+        if name.startswith(prefix):
             yield (None, name), AttributeValue(END_OF_TIME, text, property_source(data, name))
     for snapshot in data.snapshots:
         if snapshot.time_us is None and snapshot.attributes is not data.attributes:
             continue
         for node, values in (*snapshot.attributes.items(), (None, snapshot.properties)):
             for name, text in values.items():
-                if name.startswith(_PREFIX):
+                if name.startswith(prefix):
                     yield (node, name), AttributeValue(snapshot.time_us or END_OF_TIME, text.strip())

@@ -18,9 +18,12 @@ from ha_report.cluster.nodes.drbd_status import (
     are_all_copies_known,
     drbd_connections,
     drbd_statuses,
+    has_differing_blocks,
     is_connected,
     unhealthy_state,
 )
+from ha_report.copies.agent_tables import DRBD, state_of_value
+from ha_report.copies.model import CopyState
 from ha_report.history.last_state import (
     cluster_nodes,
     current_away_periods,
@@ -35,9 +38,10 @@ class DrbdCopy(NamedTuple):
 
     device: str
     node: str | None
-    disk: str | None
+    disk: str
     source: Source
-    synced_percent: int | None = None  # while it is being synchronized
+    state: CopyState
+    connection: DrbdConnection | None = None  # None: it was only logged
 
 
 def blocked_devices(data: ClusterData) -> tuple[str, ...]:
@@ -111,17 +115,40 @@ def _is_peer_out_of_service(data: ClusterData, node: str | None, row: DrbdConnec
     return bool(peers) and all(peer in idle or current_away_periods(data, peer) for peer in peers)
 
 
-def stale_copies(data: ClusterData) -> Iterator[DrbdCopy]:
-    """Yield each report of a disk that is not up to date."""
+def reported_disks(data: ClusterData) -> Iterator[DrbdCopy]:
+    """Yield each report of a disk in the last statuses."""
     for node, row in drbd_connections(data):
-        if row.disk not in (UP_TO_DATE, None):
-            yield DrbdCopy(row.device, node, row.disk, row.disk_source or row.source, row.synced_percent)
+        if row.disk:
+            state = _disk_state(row, row.disk, is_replica=row.role != "Primary")
+            yield DrbdCopy(row.device, node, row.disk, row.disk_source or row.source, state, row)
         # DRBD also marks a peer as Outdated when it leaves cleanly, as for a standby.
-        if row.peer_disk not in (UP_TO_DATE, None) and is_connected(row):
-            yield DrbdCopy(row.device, row.peer, row.peer_disk, row.peer_disk_source or row.source, row.synced_percent)
+        if row.peer_disk and is_connected(row):
+            state = _disk_state(row, row.peer_disk, is_replica=row.role == "Primary")
+            yield DrbdCopy(row.device, row.peer, row.peer_disk, row.peer_disk_source or row.source, state, row)
+
+
+def _disk_state(row: DrbdConnection, disk: str, *, is_replica: bool) -> CopyState:
+    state = state_of_value(DRBD, disk)
+    if is_replica and has_differing_blocks(row):
+        return CopyState.DIVERGED
+    if state is CopyState.IN_SYNC and not is_connected(row):  # it cannot know what it has missed
+        return CopyState.UNKNOWN
+    if state is CopyState.STALE and "Sync" in (unhealthy_state(row) or "") and not is_paused(row):
+        return CopyState.CATCHING_UP
+    return state
+
+
+def is_paused(connection: DrbdConnection) -> bool:
+    """Say whether a synchronization has begun, but is not moving on."""
+    return unhealthy_state(connection) in ("PausedSyncS", "PausedSyncT")
+
+
+def stale_copies(data: ClusterData) -> Iterator[DrbdCopy]:
+    """Yield each report of a disk that is not up to date, or differs all the same."""
+    yield from (copy for copy in reported_disks(data) if copy.disk != UP_TO_DATE or copy.state is CopyState.DIVERGED)
     for event in _last_changes(data, "drbd-peer-disk"):
         if event.reason and event.value == "Inconsistent":
-            yield DrbdCopy(event.reason, event.node, event.value, Source(event.file, event.line))
+            yield DrbdCopy(event.reason, event.node, event.value, Source(event.file, event.line), CopyState.STALE)
 
 
 def logged_suspensions(data: ClusterData) -> list[Event]:

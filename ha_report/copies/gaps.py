@@ -1,0 +1,121 @@
+"""The periods in which a service ran while one of its running replicas did not follow."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import REPLICA_CONNECTS, SETTLED
+from ha_report.copies.agent_tables import HANA
+from ha_report.copies.model import BROKEN, Copy, CopyState, ReplicationGap
+from ha_report.copies.services import replicated_resources
+from ha_report.copies.states import copy_at, copy_history
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind, order_of
+
+
+class _Lapse(NamedTuple):
+    """The time from a copy's first bad state until it had caught up."""
+
+    first: Copy
+    end_us: int | None
+    was_in_sync: bool
+
+
+@per_cluster
+def replication_gaps(data: ClusterData) -> list[ReplicationGap]:
+    """Return the gaps in order of time."""
+    gaps = [
+        gap
+        for resource, table in replicated_resources(data).items()
+        if not table.is_multi_primary  # a member that falls behind fails its monitor
+        for states in copy_history(data, resource).values()
+        for lapse in _lapses(states)
+        for gap in _gaps_in(data, resource, lapse)
+    ]
+    gaps.sort(key=lambda gap: gap.begin_us or gap.copy.time_us)
+    return [gap._replace(id=f"replication-gap-{number}") for number, gap in enumerate(gaps, 1)]
+
+
+def gaps_in_window(data: ClusterData) -> list[ReplicationGap]:
+    """Return the gaps that touch the period that the user asked for."""
+    begin_us, end_us = (data.whole or data).asked
+    return [
+        gap
+        for gap in replication_gaps(data)
+        if (gap.begin_us or 0) <= (end_us or END_OF_TIME) and (gap.end_us or END_OF_TIME) >= (begin_us or 0)
+    ]
+
+
+def lasting_gaps(data: ClusterData, resource: str | None = None) -> list[ReplicationGap]:
+    """Return the gaps at the end of the files, of one resource or of all."""
+    return [gap for gap in replication_gaps(data) if gap.end_us is None and resource in (None, gap.resource)]
+
+
+def _lapses(states: Sequence[Copy]) -> Iterator[_Lapse]:
+    lapse, previous = None, CopyState.UNKNOWN
+    for copy in states:
+        if copy.state in BROKEN or (copy.is_disputed and copy is states[-1]):
+            lapse = lapse or _Lapse(copy, None, was_in_sync=previous is CopyState.IN_SYNC)
+        elif copy.is_disputed:  # one witness was quicker than the other
+            continue
+        elif lapse and not (copy.state is CopyState.CATCHING_UP and lapse.was_in_sync):
+            yield lapse._replace(end_us=copy.time_us)
+            lapse = None
+        previous = copy.state
+    if lapse:
+        yield lapse
+
+
+def _gaps_in(data: ClusterData, resource: str, lapse: _Lapse) -> Iterator[ReplicationGap]:
+    """Yield the parts of a lapse in which both the replica and a primary ran."""
+    copy, span = lapse.first, (lapse.first.time_us, lapse.end_us or END_OF_TIME)
+    own_runs = [run for run in _runs(data, resource, span, FactKind.RAN) if run.node == copy.node]
+    for run in own_runs:
+        shared = max(span[0], run.span[0]), min(span[1], run.span[1])
+        for promotion in _runs(data, resource, shared, FactKind.PROMOTED):
+            if promotion.node not in (copy.node, None) and (gap := _gap(data, resource, lapse, run, promotion)):
+                yield gap
+
+
+def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: Fact) -> ReplicationGap | None:
+    """Return the gap, unless it only belongs to a start, a stop or planned work."""
+    copy, last_us = lapse.first, data.window_us[1] or END_OF_TIME
+    started_us = max((order_of(fact) for fact in (run, promotion) if fact.how == "started"), default=0)
+    stops = [fact.end.earliest_us or order_of(fact) for fact in (run, promotion) if fact.end]
+    end_us = min(filter(None, (lapse.end_us, *stops)), default=None)
+    begin_us = max(copy.time_us, started_us)
+    is_joining = started_us and not (lapse.was_in_sync and copy.time_us > started_us)
+    if is_joining:
+        connect_us = min(end_us or last_us, last_us)
+        is_connected = copy_at(data, resource, copy.node, started_us + REPLICA_CONNECTS).state is CopyState.CATCHING_UP
+        if connect_us - started_us < REPLICA_CONNECTS or (is_connected and copy.time_us <= started_us):
+            return None
+    if end_us is not None:
+        was_catching_up = replicated_resources(data)[resource] is HANA and (is_joining or not lapse.was_in_sync)
+        is_brief = min(end_us, last_us) - begin_us < SETTLED
+        if is_brief or was_catching_up or _is_planned(data, begin_us, (run.node, promotion.node)):
+            return None
+    return ReplicationGap(
+        resource=resource,
+        copy=copy,
+        primary=str(promotion.node),
+        begin_us=begin_us if copy.since_us or started_us > copy.time_us else None,
+        end_us=end_us and min(end_us, last_us),
+        spares=_spares(data, resource, begin_us if end_us else END_OF_TIME, (run.node, promotion.node)),
+    )
+
+
+def _is_planned(data: ClusterData, time_us: int, nodes: Sequence[str | None]) -> bool:
+    modes = facts_during(data, (time_us, time_us), FactKind.STANDBY, FactKind.MAINTENANCE)
+    return any(fact.node in (None, *nodes) for fact in modes)
+
+
+def _spares(data: ClusterData, resource: str, time_us: int, besides: Sequence[str | None]) -> tuple[str, ...]:
+    runs = _runs(data, resource, (time_us, time_us), FactKind.RAN)
+    copies = (copy_at(data, resource, run.node, time_us) for run in runs if run.node and run.node not in besides)
+    return tuple(sorted({copy.node for copy in copies if copy.state is CopyState.IN_SYNC or not copy.readings}))
+
+
+def _runs(data: ClusterData, resource: str, span: tuple[int, int], kind: FactKind) -> list[Fact]:
+    return [fact for fact in facts_during(data, span, kind) if fact.resource == resource]

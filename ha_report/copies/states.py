@@ -1,0 +1,119 @@
+"""The state of each copy over time.  Whatever calls a copy stale, rebuilds it or promotes it asks here."""
+
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from operator import attrgetter
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.time_tolerances import SYNC_LOSS_NOTICED
+from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState, Reading
+from ha_report.copies.readings import readings_of
+from ha_report.copies.services import replicated_resources
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.model import FactKind, order_of
+from ha_report.history.last_state import last_promoted_node, promoted_nowhere, resource_location
+
+_ROLE = "role"
+_TIME = attrgetter("time_us")
+
+
+@per_cluster
+def copy_history(data: ClusterData, resource: str) -> dict[str, list[Copy]]:
+    """Return the successive states of each node's copy; none if the resource is not known to replicate."""
+    if resource not in replicated_resources(data):
+        return {}
+    by_node = grouped((*_role_readings(data, resource), *readings_of(data, resource)), lambda reading: reading.node)
+    return {node: _states_of(data, node, by_node[node]) for node in sorted(by_node)}
+
+
+def copy_at(data: ClusterData, resource: str, node: str, time_us: int = END_OF_TIME) -> Copy:
+    """Return the copy of a node at a time, by default at the end of the files."""
+    states = copy_history(data, resource).get(node, [])
+    index = bisect_right(states, time_us, key=_TIME)
+    return states[index - 1] if index else Copy(node)
+
+
+def copies_at(data: ClusterData, resource: str, time_us: int = END_OF_TIME) -> list[Copy]:
+    """Return all copies of which the files say anything."""
+    return [copy_at(data, resource, node, time_us) for node in copy_history(data, resource)]
+
+
+def latest_primary(data: ClusterData, resource: str) -> str | None:
+    """Return the node that took the last writes; None if that is not known, or the agent and the logs disagree."""
+    nodes = {copy.node for copy in copies_at(data, resource) if copy.state is CopyState.PRIMARY}
+    nodes.update(filter(None, [last_promoted_node(data, resource)]))
+    return nodes.pop() if len(nodes) == 1 else None
+
+
+def only_current_copy(data: ClusterData, resource: str) -> str | None:
+    """Return the last primary, if its agent confirms that, and all other copies are known to be behind."""
+    node, location = latest_primary(data, resource), resource_location(data, resource)
+    if node is None or copy_at(data, resource, node).state is not CopyState.PRIMARY or {*location.possibly} - {node}:
+        return None
+    others = {*copy_history(data, resource), *location.running} - {node}
+    states = {copy_at(data, resource, other).state for other in others}
+    return node if states and states <= {CopyState.STALE, CopyState.CATCHING_UP} else None
+
+
+def refused_copies(data: ClusterData, resource: str) -> list[Copy]:
+    """Return the running copies that the agent takes for stale, if no current one runs at the end of the files."""
+    table = replicated_resources(data).get(resource)
+    if table is None or not table.refuses_stale or resource not in promoted_nowhere(data):
+        return []
+    running = [copy for copy in copies_at(data, resource) if copy.node in resource_location(data, resource).running]
+    if any(copy.readings and copy.readings[0].state in CURRENT for copy in running):
+        return []
+    return [copy for copy in running if copy.counts_as_broken]
+
+
+def _role_readings(data: ClusterData, resource: str) -> Iterator[Reading]:
+    for fact in facts_of_resource(data, resource, FactKind.PROMOTED):
+        if fact.node:
+            source = next(iter(fact.sources), None)
+            yield Reading(order_of(fact), fact.node, _ROLE, CopyState.PRIMARY, "Promoted", source)
+            if not fact.lasts:
+                yield Reading(fact.span[1], fact.node, _ROLE, CopyState.UNKNOWN)
+
+
+def _states_of(data: ClusterData, node: str, readings: Sequence[Reading]) -> list[Copy]:
+    latest = {reading.witness: reading._replace(state=CopyState.UNKNOWN) for reading in readings}
+    by_time = grouped(readings, _TIME)
+    states = [Copy(node)]
+    for time_us in sorted({*by_time, END_OF_TIME}):
+        latest |= {reading.witness: reading for reading in by_time.get(time_us, ())}
+        if _ROLE in latest and latest[_ROLE].state is CopyState.PRIMARY:
+            latest = {witness: _after_promotion(reading) for witness, reading in latest.items()}
+        known = [reading for reading in latest.values() if reading.state is not CopyState.UNKNOWN]
+        now_us = min(time_us, data.window_us[1] or END_OF_TIME)
+        valid = tuple(reading for reading in known if not _is_superseded(reading, known[0], now_us))
+        copy = Copy(node, _agreed_state(valid), time_us, valid)
+        if _summary(copy) != _summary(states[-1]):
+            states.append(copy)
+    return states[1:]
+
+
+def _after_promotion(reading: Reading) -> Reading:
+    """Forget what was said of a copy as a replica."""
+    return reading if reading.state is CopyState.PRIMARY else reading._replace(state=CopyState.UNKNOWN)
+
+
+def _is_superseded(reading: Reading, deciding: Reading, now_us: int) -> bool:
+    """Say whether a witness has only not caught up with a logged change.  Good news must be confirmed in time."""
+    if not deciding.is_change or deciding.time_us <= reading.time_us:
+        return False
+    return deciding.state not in CURRENT or now_us - deciding.time_us <= SYNC_LOSS_NOTICED
+
+
+def _agreed_state(readings: Sequence[Reading]) -> CopyState:
+    states = [reading.state for reading in readings]
+    if not states or (any(state in CURRENT for state in states) and any(state in BROKEN for state in states)):
+        return CopyState.UNKNOWN
+    return CopyState.DIVERGED if CopyState.DIVERGED in states else states[0]
+
+
+def _summary(copy: Copy) -> tuple[CopyState, str | None]:
+    """Return what makes a state a new one."""
+    is_replica = copy.readings and copy.state is not CopyState.PRIMARY
+    return copy.state, copy.readings[0].text if is_replica else None

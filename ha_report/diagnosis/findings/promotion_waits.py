@@ -1,0 +1,133 @@
+"""Builds the finding that no copy may be promoted, with the node that the agent waits for."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.operations.folded_failures import failures_at
+from ha_report.copies.agent_tables import GALERA, PGSQL
+from ha_report.copies.bootstrap import awaited_nodes
+from ha_report.copies.model import Copy
+from ha_report.copies.services import replicated_resources
+from ha_report.copies.states import latest_primary, only_current_copy, refused_copies
+from ha_report.diagnosis.advice import (
+    CLEAN_UP,
+    cleanup,
+    node_command,
+    start_cluster,
+    unlock_postgresql,
+    watch_attributes,
+)
+from ha_report.diagnosis.findings.replication_gaps import copy_proof
+from ha_report.diagnosis.findings.state_clauses import unpromoted_clause
+from ha_report.diagnosis.reason_chain.obstacles import promotion_obstacles
+from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.model import FactKind
+from ha_report.history.last_state import is_node_up
+from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.knowledge.confidence import CERTAIN
+from ha_report.logs.lines.status_lines import status_lines_with_marks
+from ha_report.results.finding import Claim, Finding
+from ha_report.times import utc
+from ha_report.translation import Phrase
+from ha_report.wording.copy_sentences import copy_label
+from ha_report.wording.phrases import listed
+
+
+def wait_finding(data: ClusterData, resource: str) -> Finding | None:
+    """Return why the agent promotes no copy, if the state of the copies explains that."""
+    if nodes := awaited_nodes(data, resource):
+        return _bootstrap_finding(data, resource, nodes)
+    refused, former = refused_copies(data, resource), former_primary(data, resource)
+    if not refused or former is None:
+        return None
+    warning = Phrase(
+        "Do not force a promotion unless {former} is lost for good: what only {former} has would be lost.",
+        former=former,
+    )
+    return refusal_finding(data, resource, refused[0])._replace(
+        remedy=(*_steps_to_bring_back(data, resource, former), warning)
+    )
+
+
+def former_primary(data: ClusterData, resource: str) -> str | None:
+    """Return the node whose data the refused copies lack."""
+    node = latest_primary(data, resource)
+    return None if any(copy.node == node for copy in refused_copies(data, resource)) else node
+
+
+def waits_for_failed_start(data: ClusterData, resource: str) -> bool:
+    """Say whether the only current copy could not start.  That failure is then the obstacle, and has the steps."""
+    node = only_current_copy(data, resource)
+    return node is not None and bool(refused_copies(data, resource)) and "start" in _failed_on(data, resource, node)
+
+
+def refusal_finding(data: ClusterData, resource: str, copy: Copy) -> Finding:
+    """Return the finding that a stale copy may not take over, without steps."""
+    return _draft(data, resource)._replace(
+        title=Phrase(
+            "{state}: {node} is out of sync ({sync}), so it may not take over",
+            state=unpromoted_clause(data, resource),
+            node=copy.node,
+            sync=copy_label(data, copy),
+        ),
+        cause=Phrase(
+            "The agent refuses on purpose: {node|the former primary} may have changes that were not replicated.",
+            node=former_primary(data, resource),
+        ),
+        node=copy.node,
+        evidence=copy_proof(data, copy),
+    )
+
+
+def _bootstrap_finding(data: ClusterData, resource: str, nodes: Sequence[str]) -> Finding:
+    return _draft(data, resource)._replace(
+        title=Phrase(
+            "{state}: its agent is waiting for the last commit of {nodes} before it bootstraps Galera",
+            state=unpromoted_clause(data, resource),
+            nodes=listed(nodes),
+        ),
+        cause=Phrase(
+            "The node with the newest data must start first, and none is marked as safe to bootstrap. So each must"
+            " report, but {resource} is not running on {nodes}.",
+            resource=resource,
+            nodes=listed(nodes),
+        ),
+        evidence=status_lines_with_marks(data, "", GALERA.position.format(resource)),
+        remedy=tuple(step for node in nodes for step in _steps_to_bring_back(data, resource, node)),
+    )
+
+
+def _draft(data: ClusterData, resource: str) -> Finding:
+    outages = [fact for fact in facts_of_resource(data, resource, FactKind.NOT_PROMOTED) if fact.lasts]
+    since_us = outages[-1].span[0] if outages and outages[-1].time_us else None
+    return Finding(
+        confidence=CERTAIN,
+        resource=resource,
+        time=utc(since_us or None),
+        verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
+        claim=Claim(resources=(resource,)),
+    )
+
+
+def _steps_to_bring_back(data: ClusterData, resource: str, node: str) -> Iterator[str]:
+    steps: list[str] = []
+    if not is_node_up(data, node):
+        steps += (
+            Phrase("Switch {node} on if it is off, and start the cluster there:", node=node),
+            start_cluster(data).on(node),
+        )
+    if any(row.name == node and "standby" in (row.state or "") for row in data.nodes):
+        steps.append(Phrase("Take {node} out of standby when it is ready:", node=node))
+        steps += node_command(data, "unstandby", node)
+    if _failed_on(data, resource, node):
+        steps += CLEAN_UP, cleanup(data, resource, node)
+    if not steps and (blocking := promotion_obstacles(data, resource)):
+        steps += blocking.remedy(data)
+    if replicated_resources(data)[resource] is PGSQL and only_current_copy(data, resource) == node:
+        yield from unlock_postgresql(data, resource, node)
+    yield from steps
+
+
+def _failed_on(data: ClusterData, resource: str, node: str) -> set[str]:
+    """Return the operations whose failures the cluster still records."""
+    return {failure.operation for failure in failures_at(data, resource, node) if not is_cleaned_up(data, failure)}

@@ -1,0 +1,86 @@
+"""Builds the findings on replicas that ran without following their primary."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Evidence
+from ha_report.copies.agent_tables import DRBD, HANA
+from ha_report.copies.drbd_health import degraded_devices
+from ha_report.copies.gaps import gaps_in_window
+from ha_report.copies.model import Copy, ReplicationGap
+from ha_report.copies.network_changes import network_change_before
+from ha_report.copies.services import replicated_resources
+from ha_report.diagnosis.advice.replicas import show_replication
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN
+from ha_report.logs.lines.status_lines import status_lines_with_marks
+from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
+from ha_report.times import utc
+from ha_report.translation import Phrase
+from ha_report.troubles.from_replicas import trouble_of_gap
+from ha_report.wording.copy_sentences import gap_clause
+
+_MAX_PAST_GAPS = 3  # of a resource; `list` has all
+
+
+def gap_findings(data: ClusterData) -> Iterator[Finding]:
+    """Yield a finding for each gap that the rules of HANA and DRBD do not report."""
+    for resource, table in replicated_resources(data).items():
+        for gap in latest_gaps(data, resource):
+            if not (table is HANA or (table is DRBD and gap.end_us is None and degraded_devices(data))):
+                yield gap_finding(data, gap)
+
+
+def latest_gaps(data: ClusterData, resource: str) -> list[ReplicationGap]:
+    """Return the gaps of a resource that last, and the latest of the others."""
+    gaps = [gap for gap in gaps_in_window(data) if gap.resource == resource]
+    past = [gap for gap in gaps if gap.end_us]
+    return [*(gap for gap in gaps if gap.end_us is None), *past[-_MAX_PAST_GAPS:]]
+
+
+def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
+    """Return the finding on a gap, with the cause that the replica's messages give."""
+    clause, command = gap_clause(gap), show_replication(data, gap)
+    step = Phrase("Keep {resource} running on {node}. Check the replication:", resource=gap.resource, node=gap.primary)
+    draft = Finding(
+        severity="warning",
+        resource=gap.resource,
+        node=gap.copy.node,
+        time=utc(gap.begin_us),
+        evidence=copy_proof(data, gap.copy),
+        parts=(*network_parts(data, gap.copy), *_risk_parts(data, gap)),
+        remedy=(step, command),
+        verify=(Phrase("{node} must follow the primary again:", node=gap.copy.node), command),
+        claim=Claim(depth=Depth.FAILURE, over_us=gap.end_us, lacks_redundancy=gap.end_us is None, trouble_id=gap.id),
+    )
+    offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
+    frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why))
+    return investigate_draft(data, offer, draft, trouble_of_gap(data, gap), frame)
+
+
+def _risk_parts(data: ClusterData, gap: ReplicationGap) -> Iterator[Part]:
+    if gap.end_us is not None:
+        return
+    if not (replicated_resources(data)[gap.resource].refuses_stale and gap.copy.counts_as_broken):
+        yield Part(Aspect.MEANING, Phrase("The cluster may still promote it, and what it lacks would then be lost."))
+    elif not gap.spares:
+        yield Part(Aspect.MEANING, Phrase("If {node} fails, no replica can take over.", node=gap.primary))
+
+
+def copy_proof(data: ClusterData, copy: Copy) -> tuple[Evidence, ...]:
+    """Return the lines of the logs, or else of the last status, that show the state of a copy."""
+    proof = list(quotes(data, copy.sources))
+    for reading in copy.readings:
+        if reading.source is None:
+            lines = status_lines_with_marks(data, "", reading.witness)
+            proof += [line for line in lines if reading.text.rpartition("=")[2] in line.text][:1]
+    return tuple(proof)
+
+
+def network_parts(data: ClusterData, copy: Copy) -> Iterator[Part]:
+    """Yield what happened to the network just before a copy fell behind."""
+    if change := network_change_before(data, copy):
+        yield Part(Aspect.OPEN, change.sentence, quotes(data, change.sources))

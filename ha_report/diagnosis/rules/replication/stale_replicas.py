@@ -1,0 +1,17 @@
+"""Replicas that run and pass their monitor, but do not follow their primary."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.copies.services import replicated_resources
+from ha_report.diagnosis.rule_definition import rule
+from ha_report.results.finding import Finding
+
+
+@rule("replica-out-of-sync")
+def replica_out_of_sync(data: ClusterData) -> Iterator[Finding]:
+    """Say that a running replica does not follow its primary, or did not for a time, and why."""
+    if replicated_resources(data):
+        from ha_report.diagnosis.findings.replication_gaps import gap_findings  # noqa: PLC0415 - only with replication
+
+        yield from gap_findings(data)

@@ -1,0 +1,111 @@
+"""Says what the replicas meant for a recovery: why a copy took over or did not, and whether SAP's ERS held the locks."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.changes.earlier_settings import parameters_at
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.copies.agent_tables import HANA
+from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState
+from ha_report.copies.network_changes import network_change_before
+from ha_report.copies.services import replicated_resources
+from ha_report.copies.states import copies_at, copy_at
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.incidents.model import Incident
+from ha_report.translation import Phrase
+from ha_report.vendors.enqueue_replicas import enqueue_replicas, replica_during
+from ha_report.vendors.hana_replication import (
+    PRIMARY,
+    hana_databases,
+    is_true,
+    sites_at,
+)
+from ha_report.wording.copy_sentences import copy_label
+from ha_report.wording.statements import Statement, statement_of
+
+_MAX_STATEMENTS = 3
+
+
+def replica_statements(data: ClusterData, incident: Incident) -> tuple[Statement, ...]:
+    """Return the state of the replicas at each time at which a primary or an ASCS was lost."""
+    statements: list[Statement] = []
+    for fact in incident.facts:
+        if fact.kind is FactKind.NOT_PROMOTED and fact.resource in replicated_resources(data) and fact.node:
+            statements += _takeover_statements(data, fact.resource, fact)
+        elif fact.kind in (FactKind.MOVED, FactKind.RESTARTED) and fact.resource in enqueue_replicas(data):
+            statements += _lock_statements(data, fact)
+    return tuple({statement.text: statement for statement in statements}.values())[:_MAX_STATEMENTS]
+
+
+def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iterator[Statement]:
+    lost_us, table = order_of(outage), replicated_resources(data)[resource]
+    if table.is_multi_primary:
+        return
+    promotions = facts_during(data, outage.span, FactKind.PROMOTED)
+    successor = next((fact.node for fact in promotions if fact.resource == resource and order_of(fact) > lost_us), None)
+    judged_us = lost_us if table.is_judged_by_primary else outage.span[0] - SETTLED
+    for copy in copies_at(data, resource, judged_us):
+        is_behind = copy.state not in CURRENT and bool(copy.readings)
+        if copy.node == outage.node or (is_behind and copy_at(data, resource, copy.node, lost_us).state in CURRENT):
+            continue
+        text = _hana_sentence(data, outage, copy, successor) if table is HANA else None
+        if text := text or _copy_sentence(data, outage, copy, successor):
+            yield Statement(text, (outage.id,), copy.sources[:1])
+            if is_behind and outage.end and (change := network_change_before(data, copy)):
+                yield change._replace(facts=(outage.id,))
+
+
+def _copy_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> str | None:
+    table = replicated_resources(data)[str(outage.resource)]
+    words = {"name": "HANA" if table is HANA else outage.resource, "node": copy.node, "state": copy_label(data, copy)}
+    if copy.node != successor:
+        if table.refuses_stale and copy.counts_as_broken and successor in (None, outage.node):
+            return Phrase("{name} on {node} could not take over, because it was out of sync ({state})", **words)
+        return None
+    if copy.is_disputed:
+        return Phrase("{name} on {node} took over; whether it was in sync is not known ({state})", **words)
+    if copy.state in (*BROKEN, CopyState.CATCHING_UP):
+        return Phrase(
+            "{name} on {node} became the primary although it had been out of sync ({state}), so changes may be lost",
+            **words,
+        )
+    if copy.state is CopyState.IN_SYNC and table.is_judged_by_primary:
+        return Phrase("{name} on {node} took over; it had been following the primary ({state})", **words)
+    return None
+
+
+def _hana_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> str | None:
+    """Return what only HANA has: its registration, and its choice between a takeover and a restart."""
+    resource, lost_us = str(outage.resource), order_of(outage)
+    preference = (parameters_at(data, resource, lost_us) or {}).get("PREFER_SITE_TAKEOVER")
+    words = {"node": copy.node, "former": outage.node, "state": copy_label(data, copy), "value": preference}
+    sites = (site for each in hana_databases(data) if each.name == resource for site in sites_at(data, each, lost_us))
+    if any(site.node == copy.node != successor and site.role == PRIMARY and site.runs is False for site in sites):
+        return Phrase("HANA on {node} could not take over, because it was not registered as a secondary", **words)
+    if copy.state is not CopyState.IN_SYNC:
+        return None
+    if successor == copy.node:
+        return Phrase("HANA on {node} took over; it was in sync ({state}) when the primary on {former} ended", **words)
+    if successor == outage.node and preference and not is_true(preference):
+        return Phrase(
+            "HANA was restarted on {former}: {node} was in sync, but PREFER_SITE_TAKEOVER={value} prefers a restart",
+            **words,
+        )
+    return Phrase("HANA on {node} was in sync ({state}), so replication did not prevent a takeover", **words)
+
+
+def _lock_statements(data: ClusterData, transfer: Fact) -> Iterator[Statement]:
+    replica = enqueue_replicas(data)[str(transfer.resource)]
+    state = replica_during(data, replica, transfer)
+    if state is None:
+        return
+    words = {"replica": replica, "node": state.node, "resource": transfer.resource}
+    if state.kind is FactKind.RAN:
+        text = Phrase("The enqueue replica {replica} kept running on {node} until {resource} was back", **words)
+    else:
+        text = Phrase(
+            "The enqueue replica {replica} was down at the same time as {resource}, so SAP's locks were probably lost",
+            **words,
+        )
+    yield statement_of(text, [state, transfer])

@@ -1,0 +1,24 @@
+"""Builds the `Trouble` to investigate for a replica that stopped following its primary."""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import agent_of
+from ha_report.cluster.config.service_names import service_names
+from ha_report.cluster.time_tolerances import REPLICA_RETRIES, SETTLED
+from ha_report.copies.model import ReplicationGap
+from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
+
+
+@per_cluster
+def trouble_of_gap(data: ClusterData, gap: ReplicationGap) -> Trouble:
+    """Return the trouble around the beginning of a gap or, if that is not known, around its end."""
+    agent, time_us = agent_of(data, gap.resource), gap.begin_us or gap.end_us or data.window_us[1]
+    return Trouble(
+        kind=TroubleKind.REPLICATION,
+        resource=gap.resource,
+        node=gap.copy.node,
+        time_us=time_us,
+        period=TimeRange(time_us - SETTLED, time_us + REPLICA_RETRIES) if time_us else None,
+        agent=agent,
+        speakers=service_names(data, gap.resource, agent),
+        lasts=gap.end_us is None,
+    )
