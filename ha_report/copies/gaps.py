@@ -86,11 +86,8 @@ def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: 
     end_us = min(filter(None, (lapse.end_us, *stops)), default=None)
     begin_us = max(copy.time_us, started_us)
     is_joining = started_us and not (lapse.was_in_sync and copy.time_us > started_us)
-    if is_joining:
-        connect_us = min(end_us or last_us, last_us)
-        is_connected = copy_at(data, resource, copy.node, started_us + REPLICA_CONNECTS).state is CopyState.CATCHING_UP
-        if connect_us - started_us < REPLICA_CONNECTS or (is_connected and copy.time_us <= started_us):
-            return None
+    if is_joining and not copy.is_disputed and min(end_us or last_us, last_us) - started_us < REPLICA_CONNECTS:
+        return None
     if end_us is not None:
         was_catching_up = replicated_resources(data)[resource] is HANA and (is_joining or not lapse.was_in_sync)
         is_brief = min(end_us, last_us) - begin_us < SETTLED

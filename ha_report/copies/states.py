@@ -65,7 +65,7 @@ def refused_copies(data: ClusterData, resource: str) -> list[Copy]:
     running = [copy for copy in copies_at(data, resource) if copy.node in resource_location(data, resource).running]
     if any(copy.readings and copy.readings[0].state in CURRENT for copy in running):
         return []
-    return [copy for copy in running if copy.counts_as_broken]
+    return [copy for copy in running if copy.counts_as_broken and copy.state is not CopyState.DIVERGED]
 
 
 def _role_readings(data: ClusterData, resource: str) -> Iterator[Reading]:

@@ -52,4 +52,4 @@ def choose_etcd_seed(data: ClusterData, resource: str, holders: str) -> Iterator
             state=witness_words(copy),
         )
         command = delete_attribute(data, copy.node, "force_new_cluster")
-        yield Command(command.removeprefix("$ "), "destroys", command.node)
+        yield Command(command.text, "destroys", command.node)

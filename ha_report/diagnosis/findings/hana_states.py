@@ -135,7 +135,7 @@ def _unregistered(data: ClusterData, database: HanaDatabase, former: HanaSite, p
         if any(not is_cleaned_up(data, failure) for failure in failures_at(data, database.name, former.node)):
             steps += (
                 Phrase("Otherwise clear the failure, so that the agent starts on {former} and registers it:", **words),
-                Command(cleanup(data, database.name, former.node).removeprefix("$ "), "destroys"),
+                Command(cleanup(data, database.name, former.node).text, "destroys"),
             )
     elif parameters:
         sentences.append(Phrase("With AUTOMATED_REGISTER=false, the agent leaves the registration to you."))
