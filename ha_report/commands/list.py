@@ -13,6 +13,7 @@ from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
 from ha_report.content.incident_list.availability import availability_of, covered_period
 from ha_report.content.incident_list.entries import incident_entries, planned_entries
+from ha_report.content.replication import gap_entries
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.logs.lines.line_map import in_original_lines
@@ -96,5 +97,6 @@ def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
         incidents=incident_entries(data, findings),
         planned=planned_entries(data),
         services=services,
+        replication_gaps=tuple(gap_entries(data, findings)),
         notes=(*data.caveats, *notes),
     )

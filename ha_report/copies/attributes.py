@@ -1,7 +1,7 @@
 """The values that agents gave their attributes over time, from logs, statuses and CIBs."""
 
 from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -13,6 +13,7 @@ from ha_report.cluster.model.core import Source
 from ha_report.files.safe_regex import lazy_compile
 
 _NAME_IN_ID = lazy_compile(r"hana_\w{3}_(?:site|glob)_.+")  # crm_attribute ends the id of a new pair with its name
+_NODE_PAIR_ID = lazy_compile(r"nodes-(\d+)-(.+)")
 _OLD_VALUE = lazy_compile(r": (\S+?) ?->")
 _UNSET = ("(unset)", "(null)", "")
 _Key = tuple[str | None, str]  # the node, or None for a property of the cluster, and the name
@@ -61,14 +62,23 @@ def _logged_values(data: ClusterData, prefix: str) -> Iterator[tuple[_Key, Attri
 
 
 def _patched_values(data: ClusterData, prefix: str) -> Iterator[tuple[_Key, AttributeValue]]:
+    """Yield the logged changes of properties and of permanent node attributes."""
+    nodes = {node_id: node for snapshot in data.snapshots for node, node_id in snapshot.node_ids.items()}
     for patch in patches_of(data):
         for edit in patch.edits:
             own_id = edit.path[-1][1] if edit.path else None
             for pair in edit.element.iter():  # the element of a changed or deleted pair has no tag
-                name = _NAME_IN_ID.search(str(pair.get("name") or pair.get("id") or own_id))
-                if name and name[0].startswith(prefix):
+                key = _key_of(str(pair.get("id") or own_id), pair.get("name"), nodes)
+                if key and key[1].startswith(prefix):
                     text = "" if edit.action == DELETE else pair.get("value", "")
-                    yield (None, name[0]), AttributeValue(patch.time_us, text, edit.source, is_change=True)
+                    yield key, AttributeValue(patch.time_us, text, edit.source, is_change=True)
+
+
+def _key_of(pair_id: str, name: str | None, nodes: Mapping[str, str]) -> _Key | None:
+    if of_site := _NAME_IN_ID.search(name or pair_id):
+        return None, of_site[0]
+    of_node = _NODE_PAIR_ID.fullmatch(pair_id)
+    return (nodes[of_node[1]], of_node[2]) if of_node and of_node[1] in nodes else None
 
 
 def _saved_values(data: ClusterData, prefix: str) -> Iterator[tuple[_Key, AttributeValue]]:

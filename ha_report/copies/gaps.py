@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.time_tolerances import REPLICA_CONNECTS, SETTLED
+from ha_report.cluster.time_tolerances import REPLICA_CONNECTS, ROUNDING, SETTLED
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.model import BROKEN, Copy, CopyState, ReplicationGap
 from ha_report.copies.services import replicated_resources
@@ -55,7 +55,9 @@ def lasting_gaps(data: ClusterData, resource: str | None = None) -> list[Replica
 def _lapses(states: Sequence[Copy]) -> Iterator[_Lapse]:
     lapse, previous = None, CopyState.UNKNOWN
     for copy in states:
-        if copy.state in BROKEN or (copy.is_disputed and copy is states[-1]):
+        if copy.is_disputed and copy is states[-1]:
+            lapse = _Lapse(copy, None, was_in_sync=previous is CopyState.IN_SYNC)
+        elif copy.state in BROKEN:
             lapse = lapse or _Lapse(copy, None, was_in_sync=previous is CopyState.IN_SYNC)
         elif copy.is_disputed:  # one witness was quicker than the other
             continue
@@ -89,8 +91,12 @@ def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: 
     if is_joining and not copy.is_disputed and min(end_us or last_us, last_us) - started_us < REPLICA_CONNECTS:
         return None
     if end_us is not None:
-        was_catching_up = replicated_resources(data)[resource] is HANA and (is_joining or not lapse.was_in_sync)
-        is_brief = min(end_us, last_us) - begin_us < SETTLED
+        table, had_followed = replicated_resources(data)[resource], lapse.was_in_sync and not is_joining
+        was_catching_up = table is HANA and not had_followed
+        # However short, a gap matters if the primary ended in it.
+        outlasts_primary = promotion.span[1] < min(lapse.end_us or END_OF_TIME, run.span[1])
+        least_us = ROUNDING if had_followed and outlasts_primary and table.is_judged_by_primary else SETTLED
+        is_brief = min(end_us, last_us) - begin_us < least_us
         if is_brief or was_catching_up or _is_planned(data, begin_us, (run.node, promotion.node)):
             return None
     return ReplicationGap(

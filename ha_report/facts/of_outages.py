@@ -338,7 +338,9 @@ def _unpromoted_periods(data: ClusterData, name: str) -> Iterator[Fact]:
 def _is_gap_before(data: ClusterData, run: BoundedRun, demoted_us: int | None) -> bool:
     """Say whether the logs show that no instance was promoted from a demotion until a run."""
     promoted_us = run.fact.time_us
-    if not demoted_us or promoted_us is None or run.fact.how != "started":
+    if not demoted_us or promoted_us is None:
+        return False
+    if run.fact.how != "started" and (run.fact.begin.earliest_us or 0) <= demoted_us:
         return False
     return demoted_us <= promoted_us and is_observed(data, run.first.resource, demoted_us, promoted_us)
 

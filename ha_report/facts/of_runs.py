@@ -153,6 +153,8 @@ def _begin_bounds(data: ClusterData, kind: FactKind, before: ResourcePeriod | No
         )
     if before and (before.state in INACTIVE_STATES or before.state in RUNNING_STATES):
         return within(before.begin_us, first.begin_us)
+    if before and kind is FactKind.PROMOTED and before.operation == "promote":  # it failed, but may have taken effect
+        return within(_requested_us(data, before, None), first.begin_us)
     return Bounds(None, first.begin_us)
 
 

@@ -7,11 +7,14 @@ from collections.abc import Iterator, Sequence
 from datetime import tzinfo
 from typing import NamedTuple
 
+from ha_report.history.time_bounds import at
 from ha_report.times import SECOND, TimeWord, local, utc
 from ha_report.translation import Phrase
 from ha_report.wording.times import length_text
+from reports.content.replication_data import GapEntry
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import iso_or_none, seconds_entry
+from reports.exports.replication_json import gap_entry
 from reports.incident_list.entry_texts import downtime_text, services_text
 from reports.incident_list.model import IncidentEntry, ServiceAvailability
 from reports.terminal.style import Terminal, display_width, padded
@@ -32,6 +35,7 @@ class IncidentList(NamedTuple):
     planned: tuple[IncidentEntry, ...]
     services: Sequence[ServiceAvailability] | None  # None without logs, or without pandas
     notes: tuple[str, ...]
+    replication_gaps: tuple[GapEntry, ...] = ()
 
 
 def as_json(listing: IncidentList) -> str:
@@ -42,6 +46,7 @@ def as_json(listing: IncidentList) -> str:
         "period": {"from": iso_or_none(utc(begin_us)), "to": iso_or_none(utc(end_us))},
         "incidents": [incident_entry(entry) for entry in listing.incidents],
         "planned": [incident_entry(entry) for entry in listing.planned],
+        "replication_gaps": [gap_entry(gap) for gap in listing.replication_gaps],
         "services": None if listing.services is None else [_service_entry(row) for row in listing.services],
         "notes": listing.notes,
     }
@@ -72,6 +77,11 @@ def lines(listing: IncidentList, terminal: Terminal, arguments: Sequence[str], *
         yield from terminal.heading(terminal.say("Planned work"))
         planned = [_cells(entry, listing.zone) for entry in listing.planned]
         yield from _table([(*head, Phrase("What was done")), *planned], terminal, wraps=wraps)
+    if listing.replication_gaps:
+        yield from terminal.heading(terminal.say("Replicas out of sync"))
+        gaps = [_gap_cells(gap, listing.zone) for gap in listing.replication_gaps]
+        gap_head = when, Phrase("Duration"), Phrase("Other spares"), Phrase("Cause")
+        yield from _table([gap_head, *gaps], terminal, wraps=wraps)
     if listing.services and listing.period:
         period = window_text((local(listing.period[0], listing.zone), local(listing.period[1], listing.zone)))
         yield from terminal.heading(terminal.say("Totals for {period}", period=period))
@@ -101,6 +111,14 @@ def _cells(entry: IncidentEntry, zone: tzinfo) -> tuple[str, ...]:
     time_us = entry.begin.time_us
     time = TimeWord(time_us, dated=True, zone=zone) if time_us else Phrase("not known")
     return time, services_text(entry), downtime_text(entry), entry.response, entry.title
+
+
+def _gap_cells(gap: GapEntry, zone: tzinfo) -> tuple[str, ...]:
+    time = TimeWord(gap.begin_us, dated=True, zone=zone) if gap.begin_us else Phrase("not known")
+    length: str = Phrase("not over")
+    if gap.end_us:
+        length = length_text(at(gap.end_us - gap.begin_us)) if gap.begin_us else Phrase("not known")
+    return time, length, ", ".join(gap.spares) or Phrase("none"), gap.title
 
 
 def _total_cells(row: ServiceAvailability) -> tuple[str, ...]:

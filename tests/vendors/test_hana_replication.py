@@ -267,3 +267,19 @@ def test_a_refused_takeover_does_not_pass_for_the_reason_why_the_primary_was_los
         text = render(build_report(data, findings_of(data), version="1"))
     assert "The records do not establish why node01 was lost." in text
     assert "out of sync" in text
+
+
+def test_a_hook_that_the_polling_contradicts_is_no_all_clear(tmp_path):
+    files = cluster(PRIMARY, BEHIND)
+    files["cib.txt"][-1] += "hana_ha1_site_srHook_WEST=SOK"
+    text = report(tmp_path, files)
+    assert "may be out of sync (srHook: SOK, sync_state: SFAIL)" in text
+    assert "The cluster may still promote it" in text
+
+
+def test_an_automatic_registration_needs_the_failed_start_cleaned_up(tmp_path):
+    log = [*TAKEOVER, result(630, "start", "hana", outcome="not running"), result(631, "stop", "hana")]
+    files = cluster(FORMER, PRIMARY, log, parameters="AUTOMATED_REGISTER=true")
+    failed = "  * hana start on node01 returned 'not running' at Mon Nov 23 00:10:30 2026"
+    files["crm_mon.txt"] += ["\nFailed Resource Actions:", failed]
+    assert "can destroy data: $ crm_resource --cleanup --resource hana --node node01" in report(tmp_path, files)

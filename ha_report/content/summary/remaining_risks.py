@@ -34,7 +34,7 @@ def remaining_risk_lines(data: ClusterData, state: ServiceState, told: Incident 
     return (
         *_still_running_lines(data, state, told),
         *_fencing_risk_lines(data, state),
-        *_replica_risk_lines(data),
+        *(tuple(_replica_risk_lines(data)) or _drbd_risk_lines(state)),
         *_quorum_risk_lines(data),
     )
 
@@ -103,6 +103,11 @@ def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
             yield StateLine("doubtful", label, gap_clause(gap))
     if names:
         yield StateLine("doubtful", Phrase("No replica to take over"), list_text(names))
+
+
+def _drbd_risk_lines(state: ServiceState) -> Iterator[StateLine]:
+    if state.drbd_degraded:
+        yield StateLine("doubtful", Phrase("DRBD is degraded"), list_text(state.drbd_degraded))
 
 
 def _lacks_replica(data: ClusterData, name: str) -> bool:

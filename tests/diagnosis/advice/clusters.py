@@ -85,6 +85,8 @@ CALLS = {
     "move_monitor": [("r_app", OPERATIONS[0])],
     "nfs_exports": [("r_app", "filer:/export")],
     "node_command": [(verb, "node01") for verb in ("standby", "unstandby", "maintenance", "unmaintenance")],
+    "choose_etcd_seed": [("r_st", "node01 node02")],
+    "unlock_postgresql": [("r_st", "node01")],
     "rebuild_replica": [("r_st", "node01")],
     "recover_crashed_primary": [("r_st", "node01")],
     "remove_node_entry": [("3",), (None,)],

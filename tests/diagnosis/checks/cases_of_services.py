@@ -138,6 +138,7 @@ STORAGE = [
     Case("drbd-protocol.asynchronous", "at risk", "protocol A", [*DRBD, edit("drbd.conf", "protocol C", "protocol A")], edit("drbd.conf", "#fencing resource-only", "protocol C")),
     Case("drbd-state.stale", "will fail", "drbd0 on node02 is Outdated", [*DRBD, drbd_state("cs:StandAlone ro:Secondary/Unknown ds:Outdated/DUnknown")], CONNECTED),
     Case("drbd-state.stale", "at risk", "Inconsistent", [*DRBD, drbd_state("cs:SyncTarget ro:Secondary/Primary ds:Inconsistent/UpToDate")], CONNECTED),
+    Case("drbd-state.differs", "at risk", "differs", [*DRBD, drbd_state("cs:PausedSyncS ro:Primary/Secondary ds:UpToDate/Inconsistent")], CONNECTED),
     Case("drbd-state.suspended", "at risk", "frozen", [*DRBD, drbd_state("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C s-----")], edit("drbd_info.txt", "s-----", "r-----")),
     Case("drbd-state.apart", "at risk", "WFConnection", [*DRBD, drbd_state("cs:WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown")], edit("drbd_info.txt", "WFConnection", "VerifyS")),
     Case("drbd-clone.notify", "at risk", "ms lacks notify", [*DRBD, edit("cib.xml", '"notify"', '"ordered"')], cib("defaults", notify="true")),
@@ -152,6 +153,7 @@ STORAGE = [
     Case("cloned-file-system.forced", "at risk", "force_clones", [clone("c", primitive("own", "ocf:heartbeat:Filesystem", fstype="ext4", force_clones="true"))], edit("cib.xml", "ext4", "tmpfs")),
     Case("hana-in-sync.failed", "will fail", "p_hana has failed", [HANA, hana_attribute("sync_state", "SFAIL")], edit("cib.xml", "SFAIL", "SOK")),
     Case("hana-in-sync.failed", "will fail", "SFAIL", [HANA, cib("properties", '<nvpair name="hana_ha1_site_srHook_B" value="SFAIL"/>')], edit("cib.xml", "hana_ha1", "hana_qa1")),
+    Case("hana-in-sync.disputed", "at risk", "srHook: SOK, sync_state: SFAIL", [HANA, hana_attribute("site", "B"), hana_attribute("sync_state", "SFAIL"), cib("properties", '<nvpair name="hana_ha1_site_srHook_B" value="SOK"/>')], edit("cib.xml", "SFAIL", "SOK")),
     Case("hana-in-sync.asynchronous", "at risk", "asynchronously", [HANA, hana_attribute("srmode", "async")], edit("cib.xml", "async", "syncmem")),
 ]
 
