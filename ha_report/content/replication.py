@@ -43,7 +43,7 @@ def gap_entries(data: ClusterData, findings: Sequence[Finding]) -> Iterator[GapE
             spares=gap.spares,
             begin_us=gap.begin_us,
             end_us=gap.end_us,
-            title=finding.title if finding else gap_clause(gap),
+            title=finding.title if finding else gap_clause(data, gap),
             sources=gap.copy.sources,
             proof=finding.evidence if finding else (),
         )

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.time_tolerances import REPLICA_CONNECTS, ROUNDING, SETTLED
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.model import BROKEN, Copy, CopyState, ReplicationGap
@@ -12,6 +12,7 @@ from ha_report.copies.services import replicated_resources
 from ha_report.copies.states import copy_at, copy_history
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.runs_before_logs import with_run_before_logs
 
 
 class _Lapse(NamedTuple):
@@ -105,6 +106,7 @@ def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: 
         primary=str(promotion.node),
         begin_us=begin_us if copy.since_us or started_us > copy.time_us else None,
         end_us=end_us and min(end_us, last_us),
+        has_caught_up=end_us == lapse.end_us and end_us not in (None, END_OF_TIME),
         spares=_spares(data, resource, begin_us if end_us else END_OF_TIME, (run.node, promotion.node)),
     )
 
@@ -121,4 +123,17 @@ def _spares(data: ClusterData, resource: str, time_us: int, besides: Sequence[st
 
 
 def _runs(data: ClusterData, resource: str, span: tuple[int, int], kind: FactKind) -> list[Fact]:
-    return [fact for fact in facts_during(data, span, kind) if fact.resource == resource]
+    return _run_index(data, resource, kind).overlapping(*span)
+
+
+@per_cluster
+def _run_index(data: ClusterData, resource: str, kind: FactKind) -> TimeIndex[Fact]:
+    """Return whole runs.  Their facts are cut wherever a log is missing, which would cut a gap into several."""
+    return TimeIndex([run.fact for run in with_run_before_logs(data, kind, resource)], lambda fact: fact.span)
+
+
+def repaired_us(data: ClusterData, gap: ReplicationGap) -> int | None:
+    """Return when the replica was no longer behind, which can be long after its primary stopped; None if it still is."""
+    states = copy_history(data, gap.resource)[gap.copy.node]
+    later = (copy for copy in states if gap.end_us and copy.time_us >= gap.end_us and copy.state not in BROKEN)
+    return next((min(copy.time_us, data.window_us[1] or END_OF_TIME) for copy in later), None)

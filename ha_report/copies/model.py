@@ -73,4 +73,5 @@ class ReplicationGap(NamedTuple):
     begin_us: int | None  # None: it was only seen later
     end_us: int | None  # None: it lasts
     spares: tuple[str, ...]  # the other running replicas that are not known to be behind
+    has_caught_up: bool  # otherwise it lasts, or ended because one of the two stopped
     id: str = ""

@@ -22,11 +22,14 @@ def witness_words(copy: Copy) -> str:
     )
 
 
-def gap_clause(gap: ReplicationGap) -> str:
+def gap_clause(data: ClusterData, gap: ReplicationGap) -> str:
     """Return "db on node02 is out of sync (DISCONNECT)"."""
     words = {"resource": gap.resource, "node": gap.copy.node, "state": witness_words(gap.copy)}
     if gap.copy.is_disputed:
         return Phrase("{resource} on {node} may be out of sync ({state})", **words)
     if gap.end_us is None:
         return Phrase("{resource} on {node} is out of sync ({state})", **words)
-    return Phrase("{resource} on {node} was out of sync ({state})", **words)
+    if gap.begin_us is None or not gap.has_caught_up:
+        return Phrase("{resource} on {node} was out of sync ({state})", **words)
+    begin, end = map(time_formatter(data), (gap.begin_us, gap.end_us))
+    return Phrase("{resource} on {node} was out of sync ({state}) from {begin} to {end}", begin=begin, end=end, **words)

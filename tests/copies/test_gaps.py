@@ -16,7 +16,9 @@ LOST = [*FOLLOWING, data_status(300, SYNC, "DISCONNECT")]
 HEALTHY, BROKEN = {"db-data-status": f"LATEST {SYNC}"}, {"db-data-status": "LATEST DISCONNECT"}
 THREADS = "mariadb(db)[5]: ERROR: MariaDB Slave SQL threads currently not running."
 HADR = "db2(db)[5]: WARNING: DB2 database inst(0)/shop in status STANDBY/{} can never be promoted"
-REDIS_LOST = "7:S 23 Nov 2026 00:29:40.100 # Error condition on socket for SYNC: No route to host"
+REDIS_LOST = [
+    f"7:S 23 Nov 2026 00:29:4{n}.100 # Error condition on socket for SYNC: No route to host" for n in range(5)
+]
 REDIS_BACK = "7:S 23 Nov 2026 00:29:50.100 * MASTER <-> REPLICA sync: Finished with success"
 
 
@@ -37,7 +39,7 @@ def gaps(folder, files, *options):
         (cluster("mysql", attributes={"readable": "1 0"}), "At risk"),
         (cluster("mariadb", log=repeated(THREADS)), "At risk"),
         (cluster("db2", log=repeated(HADR.format("REMOTE_CATCHUP_PENDING/DISCONNECTED"))), "Will fail"),
-        (cluster("redis") | {"redis.log": [REDIS_LOST]}, "At risk"),
+        (cluster("redis") | {"redis.log": REDIS_LOST}, "At risk"),
     ],
 )
 def test_a_replica_that_does_not_follow_is_in_all_outputs(tmp_path, files, level):
@@ -59,7 +61,7 @@ REJOINED = [*LOST, result(301, "stop", "db", "node02"), result(1780, "start", "d
         cluster("pgsql", "Promoted standby", BROKEN),
         cluster("pgsqlms", attributes={"master-db": "1001 -1"}),
         cluster("db2", log=repeated(HADR.format("REMOTE_CATCHUP/CONNECTED"))),
-        cluster("redis") | {"redis.log": [REDIS_LOST, REDIS_BACK]},
+        cluster("redis") | {"redis.log": [*REDIS_LOST, REDIS_BACK]},
     ],
 )
 def test_catching_up_and_planned_stops_are_no_gaps(tmp_path, files):

@@ -65,7 +65,10 @@ def test_a_takeover_is_told_with_the_state_of_the_copy(tmp_path, log, words):
 
 
 def test_a_replica_that_only_missed_its_dead_primary_was_not_stale(tmp_path):
-    lost = [f"7:S 23 Nov 2026 00:{at}.000 # Error condition on socket for SYNC: refused" for at in ("09:55", "10:15")]
+    lost = [
+        f"7:S 23 Nov 2026 00:{at}.000 # Error condition on socket for SYNC: refused"
+        for at in ("09:55", "09:58", "10:05", "10:15")
+    ]
     files = cluster("redis", "Stopped Promoted", log=TAKEOVER) | {"node02/redis.log": lost}
     assert "out of sync" not in report(tmp_path, files)
 

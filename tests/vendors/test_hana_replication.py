@@ -248,7 +248,7 @@ def scale_out(second, states):
     ("second", "states", "words"),
     [
         (SECONDARY, "glob_sync_state=SOK", "running on node02, in sync (SOK)"),
-        (BEHIND, "glob_sync_state=SOK glob_srHook=SFAIL", "broken: node02 is not in sync"),
+        (BEHIND, "glob_sync_state=SOK glob_srHook=SFAIL", "spare: hana on node02 may be out of sync (srHook: SFAIL"),
         (BEHIND, "glob_sync_state=SFAIL site_srHook_WEST=SWAIT", "cannot fail over: node02 is out of sync"),
         (FORMER, "glob_sync_state=SFAIL", "--replicationMode=syncmem"),
     ],

@@ -98,9 +98,9 @@ def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
         names = [name for name in names if name not in lines]
         gaps = [gap for gap in gaps if gap.resource not in lines]
     for gap in gaps:
-        label = Phrase("Replication") if gap.spares or gap.copy.is_disputed else Phrase("Without a spare")
+        label = Phrase("Replication") if gap.spares or not gap.copy.counts_as_broken else Phrase("Without a spare")
         if gap.resource not in names:
-            yield StateLine("doubtful", label, gap_clause(gap))
+            yield StateLine("doubtful", label, gap_clause(data, gap))
     if names:
         yield StateLine("doubtful", Phrase("No replica to take over"), list_text(names))
 

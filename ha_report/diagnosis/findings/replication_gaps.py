@@ -7,7 +7,7 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
 from ha_report.copies.agent_tables import DRBD, HANA
 from ha_report.copies.drbd_health import degraded_devices
-from ha_report.copies.gaps import gaps_in_window
+from ha_report.copies.gaps import gaps_in_window, repaired_us
 from ha_report.copies.model import Copy, ReplicationGap
 from ha_report.copies.network_changes import network_change_before
 from ha_report.copies.services import replicated_resources
@@ -43,18 +43,20 @@ def latest_gaps(data: ClusterData, resource: str) -> list[ReplicationGap]:
 
 def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
     """Return the finding on a gap, with the cause that the replica's messages give."""
-    clause, command = gap_clause(gap), show_replication(data, gap)
+    clause, command = gap_clause(data, gap), show_replication(data, gap)
     step = Phrase("Keep {resource} running on {node}. Check the replication:", resource=gap.resource, node=gap.primary)
     draft = Finding(
         severity="warning",
-        resource=gap.resource,
+        resource=None if gap.end_us else gap.resource,  # a past gap explains no outage by itself
         node=gap.copy.node,
         time=utc(gap.begin_us),
         evidence=copy_proof(data, gap.copy),
         parts=(*network_parts(data, gap.copy), *_risk_parts(data, gap)),
-        remedy=(step, command),
+        remedy=() if gap.end_us else (step, command),
         verify=(Phrase("{node} must follow the primary again:", node=gap.copy.node), command),
-        claim=Claim(depth=Depth.FAILURE, over_us=gap.end_us, lacks_redundancy=gap.end_us is None, trouble_id=gap.id),
+        claim=Claim(
+            depth=Depth.FAILURE, over_us=repaired_us(data, gap), lacks_redundancy=gap.end_us is None, trouble_id=gap.id
+        ),
     )
     offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
     frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why))

@@ -65,6 +65,7 @@ CASES = [
     Case("hana-hook.none", "at risk", "on node02", [*HANA, edit("node02/sap_settings.txt", "SAPHanaSR", "susTkOver")], constraint("location", rsc="hana", node="node02", score="-INFINITY")),
     Case("hana-hook.sudo", "at risk", "lets ha1adm", [*HANA, setting("= yes", "= no")], setting("ha1adm", "qa1adm")),
     Case("hana-takeover.never", "will fail", "of db", [*HANA, value(TAKEOVER, "true", "never")], value(TAKEOVER, "never", "yes")),
+    Case("hana-takeover.unset", "advice", "is not set", [*HANA, edit("cib.xml", TAKEOVER, "UNUSED")], edit("cib.xml", "UNUSED", TAKEOVER)),
     Case("hana-takeover.local", "advice", "local restart", [*HANA, value(TAKEOVER, "true", "false")], instance("qa", {}, InstanceName="QA1_HDB10_qa")),
     Case("hana-takeover.duplicate", "advice", "TIMEOUT=59", [*HANA, swap('"7200"', '"59"')], swap('"59"', '"600"')),
     Case("hana-takeover.undecided", "advice", "not set for db", [*HANA, swap("AUTOMATED_", "AUTO_")], swap("AUTO_", "AUTOMATED_")),

@@ -127,6 +127,12 @@ def drbd_state(line):
     return add("node02/drbd_info.txt", f" 0: {line} C r-----\n")
 
 
+def replicated(agent, **attributes):
+    history = '<lrm_resource id="db"><lrm_rsc_op id="db_last_0" operation="{}" call-id="9" rc-code="0" op-status="0" interval="0" transition-key="1:1:0:x"/></lrm_resource>'
+    database = clone("db-clone", primitive("db", f"ocf:heartbeat:{agent}"), promotable="true")
+    return [database, cib("history1", history.format("promote")), cib("history2", history.format("start")), cib("state2", **attributes)]
+
+
 def hana_attribute(name, value):
     return cib("state2", f'<nvpair name="hana_ha1_{name}" value="{value}"/>')
 
@@ -153,6 +159,8 @@ STORAGE = [
     Case("cloned-file-system.forced", "at risk", "force_clones", [clone("c", primitive("own", "ocf:heartbeat:Filesystem", fstype="ext4", force_clones="true"))], edit("cib.xml", "ext4", "tmpfs")),
     Case("hana-in-sync.failed", "will fail", "p_hana has failed", [HANA, hana_attribute("sync_state", "SFAIL")], edit("cib.xml", "SFAIL", "SOK")),
     Case("hana-in-sync.failed", "will fail", "SFAIL", [HANA, cib("properties", '<nvpair name="hana_ha1_site_srHook_B" value="SFAIL"/>')], edit("cib.xml", "hana_ha1", "hana_qa1")),
+    Case("replicas-in-sync.refused", "will fail", "db on node02 is out of sync", replicated("pgsql", db_data_status="DISCONNECT"), edit("cib.xml", "DISCONNECT", "STREAMING|SYNC")),
+    Case("replicas-in-sync.promotable", "at risk", "readable=0", replicated("mysql", readable=0), edit("cib.xml", '"readable" value="0"', '"readable" value="1"')),
     Case("hana-in-sync.disputed", "at risk", "srHook: SOK, sync_state: SFAIL", [HANA, hana_attribute("site", "B"), hana_attribute("sync_state", "SFAIL"), cib("properties", '<nvpair name="hana_ha1_site_srHook_B" value="SOK"/>')], edit("cib.xml", "SFAIL", "SOK")),
     Case("hana-in-sync.asynchronous", "at risk", "asynchronously", [HANA, hana_attribute("srmode", "async")], edit("cib.xml", "async", "syncmem")),
 ]
