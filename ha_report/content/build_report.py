@@ -19,7 +19,7 @@ from ha_report.content.proof_lines import proofs_of
 from ha_report.content.summary.build_summary import base_summary, group_failures
 from ha_report.content.summary.headline import older_failures
 from ha_report.content.timeline.build_timeline import build_timeline
-from ha_report.copies.services import replicated_resources
+from ha_report.copies.replicated import replicated_resources
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.copies.gaps import gaps_in_window
-from ha_report.copies.services import replicated_resources
+from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copy_history
 from ha_report.results.finding import Finding
 from ha_report.wording.copy_sentences import gap_clause, witness_words

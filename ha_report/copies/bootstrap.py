@@ -6,7 +6,7 @@ Source: detect_first_master() of heartbeat/galera.
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.copies.agent_tables import GALERA
-from ha_report.copies.services import replicated_resources
+from ha_report.copies.replicated import replicated_resources
 from ha_report.history.last_state import cluster_nodes, promoted_nowhere, resource_location
 
 

@@ -8,7 +8,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.time_tolerances import REPLICA_CONNECTS, ROUNDING, SETTLED
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.model import BROKEN, Copy, CopyState, ReplicationGap
-from ha_report.copies.services import replicated_resources
+from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copy_at, copy_history
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -119,7 +119,9 @@ def _is_planned(data: ClusterData, time_us: int, nodes: Sequence[str | None]) ->
 def _spares(data: ClusterData, resource: str, time_us: int, besides: Sequence[str | None]) -> tuple[str, ...]:
     runs = _runs(data, resource, (time_us, time_us), FactKind.RAN)
     copies = (copy_at(data, resource, run.node, time_us) for run in runs if run.node and run.node not in besides)
-    return tuple(sorted({copy.node for copy in copies if copy.state is CopyState.IN_SYNC or not copy.readings}))
+    has_workers = replicated_resources(data)[resource] is HANA  # those of a scale-out site hold no copy of their own
+    usable = (copy for copy in copies if copy.state is CopyState.IN_SYNC or not (copy.readings or has_workers))
+    return tuple(sorted({copy.node for copy in usable}))
 
 
 def _runs(data: ClusterData, resource: str, span: tuple[int, int], kind: FactKind) -> list[Fact]:

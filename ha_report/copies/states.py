@@ -5,15 +5,17 @@ from collections.abc import Iterator, Sequence
 from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.time_tolerances import SYNC_LOSS_NOTICED
 from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState, Reading
-from ha_report.copies.readings import readings_of
-from ha_report.copies.services import replicated_resources
+from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.witnesses import readings_of
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind, order_of
 from ha_report.history.last_state import last_promoted_node, promoted_nowhere, resource_location
+from ha_report.logs.lines.status_lines import status_lines_with_marks
 
 _ROLE = "role"
 _TIME = attrgetter("time_us")
@@ -66,6 +68,16 @@ def refused_copies(data: ClusterData, resource: str) -> list[Copy]:
     if any(copy.readings and copy.readings[0].state in CURRENT for copy in running):
         return []
     return [copy for copy in running if copy.counts_as_broken and copy.state is not CopyState.DIVERGED]
+
+
+def copy_proof(data: ClusterData, copy: Copy) -> tuple[Evidence, ...]:
+    """Return the lines of the logs, or else of the last status, that show the state of a copy."""
+    proof = list(quotes(data, copy.sources))
+    for reading in copy.readings:
+        if reading.source is None:
+            lines = status_lines_with_marks(data, "", reading.witness)
+            proof += [line for line in lines if reading.text.rpartition("=")[2] in line.text][:1]
+    return tuple(proof)
 
 
 def _role_readings(data: ClusterData, resource: str) -> Iterator[Reading]:

@@ -8,7 +8,7 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState
 from ha_report.copies.network_changes import network_change_before
-from ha_report.copies.services import replicated_resources
+from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copies_at, copy_at
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of

@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.copies.agent_tables import TABLES
 from ha_report.copies.model import CopyState, ReplicationGap
-from ha_report.copies.services import replicated_resources
+from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copy_at
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import databases, sap, storage

@@ -1,11 +1,12 @@
 """Checks that the replicas of a database follow their primary.  DRBD and HANA have checks of their own."""
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import Source
 from ha_report.copies.agent_tables import DRBD, HANA
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.model import CURRENT, ReplicationGap
-from ha_report.copies.services import replicated_resources
-from ha_report.copies.states import copies_at
+from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.states import copies_at, copy_proof
 from ha_report.diagnosis.advice.replicas import show_replication
 from ha_report.diagnosis.checks.verdicts import PASSED, Verdicts, Violation, check, failing_if
 from ha_report.wording.copy_sentences import witness_words
@@ -26,7 +27,7 @@ def _violation(data: ClusterData, gap: ReplicationGap) -> Violation:
     is_refused = replicated_resources(data)[gap.resource].refuses_stale and gap.copy.counts_as_broken
     return Violation(
         "refused" if is_refused else "promotable",
-        gap.copy.sources,
+        [Source(line.file, line.line) for line in copy_proof(data, gap.copy)],
         [show_replication(data, gap)],
         at_most=failing_if(not gap.spares),
         resource=gap.resource,

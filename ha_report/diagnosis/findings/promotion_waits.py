@@ -7,8 +7,8 @@ from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.copies.agent_tables import GALERA, PGSQL
 from ha_report.copies.bootstrap import awaited_nodes
 from ha_report.copies.model import Copy
-from ha_report.copies.services import replicated_resources
-from ha_report.copies.states import latest_primary, only_current_copy, refused_copies
+from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.states import copy_proof, latest_primary, only_current_copy, refused_copies
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
     cleanup,
@@ -17,7 +17,6 @@ from ha_report.diagnosis.advice import (
     unlock_postgresql,
     watch_attributes,
 )
-from ha_report.diagnosis.findings.replication_gaps import copy_proof
 from ha_report.diagnosis.findings.state_clauses import unpromoted_clause
 from ha_report.diagnosis.reason_chain.obstacles import promotion_obstacles
 from ha_report.facts.all_facts import facts_of_resource

@@ -4,19 +4,18 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import Evidence
 from ha_report.copies.agent_tables import DRBD, HANA
 from ha_report.copies.drbd_health import degraded_devices
 from ha_report.copies.gaps import gaps_in_window, repaired_us
 from ha_report.copies.model import Copy, ReplicationGap
 from ha_report.copies.network_changes import network_change_before
-from ha_report.copies.services import replicated_resources
+from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.states import copy_proof
 from ha_report.diagnosis.advice.replicas import show_replication
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.logs.lines.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -70,16 +69,6 @@ def _risk_parts(data: ClusterData, gap: ReplicationGap) -> Iterator[Part]:
         yield Part(Aspect.MEANING, Phrase("The cluster may still promote it, and what it lacks would then be lost."))
     elif not gap.spares:
         yield Part(Aspect.MEANING, Phrase("If {node} fails, no replica can take over.", node=gap.primary))
-
-
-def copy_proof(data: ClusterData, copy: Copy) -> tuple[Evidence, ...]:
-    """Return the lines of the logs, or else of the last status, that show the state of a copy."""
-    proof = list(quotes(data, copy.sources))
-    for reading in copy.readings:
-        if reading.source is None:
-            lines = status_lines_with_marks(data, "", reading.witness)
-            proof += [line for line in lines if reading.text.rpartition("=")[2] in line.text][:1]
-    return tuple(proof)
 
 
 def network_parts(data: ClusterData, copy: Copy) -> Iterator[Part]:

@@ -23,7 +23,7 @@ from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, ResourceState, ba
 from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.copies.agent_tables import HANA
-from ha_report.copies.services import replicated_resources
+from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import refused_copies
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.findings.fact_sentences import with_reason

@@ -13,7 +13,7 @@ from ha_report.copies.agent_tables import DRBD, HANA, AgentTable, States, state_
 from ha_report.copies.attributes import attribute_history
 from ha_report.copies.drbd_health import cluster_resource_of, reported_disks
 from ha_report.copies.model import CopyState, Reading
-from ha_report.copies.services import replicated_resources
+from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
