@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.cluster.time_tolerances import REPLICA_CONNECTS, ROUNDING, SETTLED
+from ha_report.cluster.time_tolerances import ONE_GATHERING, REPLICA_CONNECTS, ROUNDING, SETTLED
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.model import BROKEN, Copy, CopyState, ReplicationGap
 from ha_report.copies.replicated import replicated_resources
@@ -85,6 +85,8 @@ def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: 
     """Return the gap, unless it only belongs to a start, a stop or planned work."""
     copy, last_us = lapse.first, data.window_us[1] or END_OF_TIME
     started_us = max((order_of(fact) for fact in (run, promotion) if fact.how == "started"), default=0)
+    if started_us > last_us + ONE_GATHERING:  # a CIB is newer than all logs, and does not say when it was saved
+        last_us = END_OF_TIME
     stops = [fact.end.earliest_us or order_of(fact) for fact in (run, promotion) if fact.end]
     end_us = min(filter(None, (lapse.end_us, *stops)), default=None)
     begin_us = max(copy.time_us, started_us)
@@ -105,7 +107,7 @@ def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: 
         copy=copy,
         primary=str(promotion.node),
         begin_us=begin_us if copy.since_us or started_us > copy.time_us else None,
-        end_us=end_us and min(end_us, last_us),
+        end_us=end_us and min(end_us, max(data.window_us[1] or 0, begin_us)),
         has_caught_up=end_us == lapse.end_us and end_us not in (None, END_OF_TIME),
         spares=_spares(data, resource, begin_us if end_us else END_OF_TIME, (run.node, promotion.node)),
     )

@@ -56,7 +56,7 @@ def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iter
                 yield change._replace(facts=(outage.id,))
 
 
-def _copy_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> str | None:
+def _copy_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> Phrase | None:
     table = replicated_resources(data)[str(outage.resource)]
     words = {"name": "HANA" if table is HANA else outage.resource, "node": copy.node, "state": copy_label(data, copy)}
     if copy.node != successor:
@@ -75,7 +75,7 @@ def _copy_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str |
     return None
 
 
-def _hana_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> str | None:
+def _hana_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> Phrase | None:
     """Return what only HANA has: its registration, and its choice between a takeover and a restart."""
     resource, lost_us = str(outage.resource), order_of(outage)
     preference = (parameters_at(data, resource, lost_us) or {}).get("PREFER_SITE_TAKEOVER")
