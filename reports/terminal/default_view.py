@@ -35,7 +35,7 @@ MAX_OTHER_FINDINGS = 3
 MAX_FURTHER_OUTAGES = 20
 MAX_NOTES = 3
 _CLUES_BEFORE_STEPS = 5  # that matter more than the later steps, while the cause is not known
-_MAIN_LINKS = 5
+_MAIN_LINKS, _FEWEST_LINKS = 5, 2
 _CLUES_OF_FAULT = 3  # where another finding gets the steps
 _CITING_ASPECTS = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)  # their parts are printed with their places
 _ESSENTIAL_ASPECTS = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
@@ -107,7 +107,7 @@ def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool, is_over: bool)
     for clues in range(MOST_CLUES, needed_clues - 1, -1):
         yield selection._replace(clue_count=clues, incidents="downtimes")
     if knows_cause:  # the other incidents are news, whereas further clues only confirm it
-        for clues in reversed(range(needed_clues)):
+        for clues in reversed(range(1, needed_clues)):
             yield selection._replace(clue_count=clues, incidents="downtimes")
     selection = selection._replace(clue_count=needed_clues, incidents="count")
     yield selection
@@ -117,7 +117,8 @@ def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool, is_over: bool)
         first_command = 0
     for count in range(remedy_count, first_command - 1, -1):
         yield selection._replace(step_count=count)
-    for clues in reversed(range(needed_clues)):
+    selection = selection._replace(link_count=_FEWEST_LINKS)  # why it happened matters more than how it went on
+    for clues in reversed(range(needed_clues + 1)):
         yield selection._replace(step_count=first_command, clue_count=clues)
     for links in reversed(range(selection.link_count)):
         yield selection._replace(step_count=first_command, clue_count=0, link_count=links)

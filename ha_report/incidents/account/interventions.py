@@ -31,7 +31,16 @@ def trigger_links(data: ClusterData, incident: Incident, fault: Finding | None) 
         for fact in earlier[-_MAX_TRIGGERS:]:
             yield _action_link(data, LinkRole.TRIGGER, [fact])
     if incident.request and _was_carrying_out(incident):
-        yield _request_link(data, incident, incident.request)
+        yield _request_link(data, incident, _last_order(data, incident, incident.request))
+
+
+def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
+    """Return the request that a failed start obeyed: a restart is an order to stop, and then one to start."""
+    if not (request.resource and incident.troubles and incident.troubles[0].detail == "start"):
+        return request
+    span = order_of(request), min(order_of(request) + SETTLED, order_of(incident.troubles[0]))
+    changes = reversed(facts_during(data, span, FactKind.CHANGED))
+    return next((fact for fact in changes if (fact.resource, fact.how) == (request.resource, request.how)), request)
 
 
 def _was_carrying_out(incident: Incident) -> bool:

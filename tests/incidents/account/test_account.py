@@ -45,3 +45,8 @@ def test_the_headline_tells_the_fault_and_a_pager_what_is_wrong_now():
     assert shown.index("spool could not stop") < shown.index("was back before its fencing") < shown.index(" 1. ")
     assert "spool could not stop" in json.loads(run("list", EARLY_RETURN, "--format", "json"))["incidents"][-1]["title"]
     assert "was back before" in json.loads(run("show", EARLY_RETURN, "--format", "json"))["headline"]
+
+
+def test_the_trigger_of_a_failed_restart_is_the_order_to_start():
+    listed = json.loads(run("list", ROOT / "tests/data/field/live/recorded-share-hangs/in", "--format", "json"))
+    assert "to start portal" in listed["incidents"][-1]["account"][0]["text"]
