@@ -133,6 +133,7 @@ def test_what_the_keyboard_opens_it_can_leave(browser, pages):
 
 def test_nothing_is_wider_than_the_screen_and_nothing_lies_over_another(browser, address):
     open_all(browser, address)
+    ActionChains(browser).send_keys(Keys.ESCAPE).perform()  # a menu is meant to lie over the page
     for width in (1366, 3840, 768, 360):
         resized(browser, width)
         assert browser.execute_script("return document.documentElement.scrollWidth") <= width

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.browser
 SOURCES = {
     "morning": demo.path("morning"),
     "outage": demo.path("outage"),
-    "sequel": Path(__file__).parents[1] / "data/field/services/samba-backup-holds-mount/in/bundle.tar.xz",
+    "sequel": Path(__file__).parents[1] / "data/field/live/cli-ban-then-node-dies/in/bundle.tar.xz",
 }
 
 
@@ -88,11 +88,11 @@ def test_the_printed_postmortem_has_it_without_the_names_of_people(browser, addr
 def test_a_fault_and_what_followed_each_have_their_own_explanation(browser, addresses):
     media(browser, "dark")
     opened(browser, addresses["sequel"])
-    assert texts(browser, "h1")[0].startswith("fs_scans could not stop")
-    assert texts(browser, "#verdict .tags time")[0].startswith("12:30:07")
-    assert "/srv/scans" in texts(browser, ".of-fault .explanation")[0]
-    assert "Start the cluster on node01" in texts(browser, ".of-sequel .steps li")[0]
-    assert "fenced" in texts(browser, ".of-sequel .proof")[0]
-    assert "Still running" not in texts(browser, ".answer")[0]
+    assert texts(browser, "h1")[0].startswith("node02 was lost")
+    assert texts(browser, "#verdict .tags .tag")[-1] == "cause not known"
+    assert texts(browser, ".sequel .tag") == ["certain"]
+    [fault], [sequel] = texts(browser, ".of-fault"), texts(browser, ".of-sequel")
+    assert ["leave message" in text for text in (fault, sequel)] == [True, False]
+    assert ["--clear" in text for text in (fault, sequel)] == [False, True]
     browser.execute_script(AXE)
     assert browser.execute_async_script(RUN) == []

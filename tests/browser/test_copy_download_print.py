@@ -60,18 +60,25 @@ def test_the_copy_for_a_ticket_is_report_md(browser, pages, name):
     assert browser.execute_script("return window.copied") == [file_next_to(pages[name], "report.md")]
 
 
+def copy_from(menu):
+    """Open the menu of a finding, and return the button with which it was copied."""
+    summary, button = found(menu, "summary, [data-copy]")
+    summary.click()
+    button.click()
+    return button
+
+
 def test_each_finding_can_be_copied_with_its_proof_and_commands(browser, pages):
     opened(browser, pages["demo heartbeat"])
     browser.execute_script(CATCH)
-    browser.execute_script("document.querySelectorAll('#findings details').forEach((it) => (it.open = true))")
-    buttons = seen(browser, ".opens .end [data-copy]")
-    for button in buttons:
-        button.click()
+    browser.execute_script(
+        "document.querySelectorAll('#findings details:not(.menu)').forEach((it) => (it.open = true))"
+    )
+    buttons = [copy_from(menu) for menu in seen(browser, ".opens .menu")]
     browser.execute_script("scrollTo(0, 0)")
     found(browser, ".incidents a")[0].click()  # the earlier incident has its finding on its own tab
-    [earlier] = seen(browser, "#incident-1 .opens .end [data-copy]")
-    earlier.click()
-    buttons.append(earlier)
+    [earlier] = seen(browser, "#incident-1 .opens .menu")
+    buttons.append(copy_from(earlier))
     copied = browser.execute_script("return window.copied")
     report = json.loads(file_next_to(pages["demo heartbeat"], "report.json"))
     findings = [report["findings"][int(button.get_attribute("data-copy").split("-")[1]) - 1] for button in buttons]

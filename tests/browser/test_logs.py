@@ -54,7 +54,9 @@ def box_of(browser, element):
     return browser.execute_script("return arguments[0].getBoundingClientRect().toJSON()", element)
 
 
-@pytest.mark.parametrize("claim", ["#verdict .role-fault a", "#story .error a.place", "#timeline .lanes .mark.failed"])
+@pytest.mark.parametrize(
+    "claim", ["#verdict .role-fault a", "#story .error ~ .error a.place", "#timeline .lanes .mark.failed"]
+)
 def test_the_logs_open_beside_a_claim_and_escape_returns_to_it(browser, address, claim):
     opened(browser, address)
     link = seen(browser, claim)[0]
