@@ -88,9 +88,9 @@ def passage_clues(messages: Sequence[LogMessage]) -> tuple[Clue, ...]:
     return ranked(clues, key, _writers(messages))
 
 
-def unusual_clues(messages: Sequence[LogMessage]) -> tuple[Clue, ...]:
+def unusual_clues(messages: Sequence[LogMessage], *, names_nodes: bool = False) -> tuple[Clue, ...]:
     """Rank messages in order of time: outsiders before other agents, then the clearest, then the latest."""
-    clues = [*map(clue_of, messages)]
+    clues = [clue_of(message)._replace(node=message.node if names_nodes else None) for message in messages]
     return ranked(
         clues, lambda index: (bool(messages[index].resource), -clarity(clues[index].text), -index), _writers(messages)
     )

@@ -25,7 +25,7 @@ from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import end_of_moment
 from ha_report.results.trouble_evidence import TroubleEvidence
 from ha_report.times import instant
-from ha_report.troubles.model import TimeRange, Trouble
+from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 _UNIT_ENDS = lazy_compile(r"Stopping |\S+: \w+ process exited")
 
@@ -79,7 +79,9 @@ class LazyEvidence:
             time=instant(trouble.time_us),
             has_logs=any(_covers(entry, trouble.time_us) for entry in data.inputs),
             said=said,
-            unusual=unusual_clues(unusual_among(data, trouble, period, used, others)),
+            unusual=unusual_clues(
+                unusual_among(data, trouble, period, used, others), names_nodes=trouble.kind is TroubleKind.SPLIT
+            ),
             done=done,
             differs=differences_for(data, trouble, period, used, done),
         )

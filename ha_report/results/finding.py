@@ -4,7 +4,7 @@ from datetime import datetime
 from enum import Enum, IntEnum
 from typing import NamedTuple
 
-from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.model.core import Event, Evidence
 from ha_report.results.trouble_evidence import TroubleEvidence
 
 
@@ -76,7 +76,7 @@ class Claim(NamedTuple):
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
     basis: Basis | None = None  # None in a draft: its `Rule` then derives it from the depth and the confidence
     repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
-    trouble_id: str | None = None  # the fact of the failure or lost node whose evidence it shows
+    trouble_id: str | Event | None = None  # the fact, or else the first report, of the trouble whose evidence it shows
     incidents: tuple[int, ...] = ()  # the incidents that it is about, as numbered without a window
 
     @property

@@ -16,6 +16,7 @@ class Clue(NamedTuple):
     rank: int = 0  # within its part; where room is short, the lowest stay
     is_minor: bool = False  # neither a complaint nor about the service
     place: int | None = None  # among the clues that outputs show with a finding, the best first; None: not shown
+    node: str | None = None  # that logged it, if the trouble is on several nodes
 
 
 class TroubleEvidence(NamedTuple):

@@ -4,26 +4,31 @@ from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Event
+from ha_report.cluster.nodes.partitions import Partition
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import LINK_DETECTION_TIME
 from ha_report.copies.gaps import replication_gaps
 from ha_report.copies.model import ReplicationGap
 from ha_report.facts.episodes import Episode, episodes, fact_of_boot
+from ha_report.facts.of_cluster import split_facts
 from ha_report.facts.of_daemons import death_facts
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.reboot_causes import BootEnd, boot_ends
 from ha_report.troubles.from_failures import trouble_of_failure, trouble_of_reports
-from ha_report.troubles.from_lost_nodes import trouble_of_boot, trouble_of_episode
+from ha_report.troubles.from_lost_nodes import trouble_of_boot, trouble_of_episode, trouble_of_split
 from ha_report.troubles.from_replicas import trouble_of_gap
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
-_Origin = Failure | Event | Episode | BootEnd | ReplicationGap
+_Origin = Failure | Event | Episode | Partition | BootEnd | ReplicationGap
 
 
 @per_cluster
-def trouble_with_id(data: ClusterData, fact_id: str) -> Trouble | None:
-    """Return the trouble of a failed operation, a dead daemon, a node's absence or a boot; None for any other fact."""
-    origin = _origins(data).get(fact_id)
+def trouble_with_id(data: ClusterData, trouble_id: str | Event) -> Trouble | None:
+    """Return the trouble of a failed operation, a dead daemon, a node's absence, a split or a boot; else None.
+
+    A daemon's error is no fact, so its first report stands for an id.
+    """
+    origin = trouble_id if isinstance(trouble_id, Event) else _origins(data).get(trouble_id)
     if origin is None:
         return None
     if isinstance(origin, Failure):
@@ -34,6 +39,8 @@ def trouble_with_id(data: ClusterData, fact_id: str) -> Trouble | None:
         return trouble_of_gap(data, origin)
     if isinstance(origin, Episode):
         return trouble_of_episode(data, origin)
+    if isinstance(origin, Partition):
+        return trouble_of_split(origin)
     return replace(trouble_of_boot(origin), period=TimeRange(origin.time_us - LINK_DETECTION_TIME, origin.time_us))
 
 
@@ -41,6 +48,7 @@ def trouble_with_id(data: ClusterData, fact_id: str) -> Trouble | None:
 def _origins(data: ClusterData) -> dict[str, _Origin]:
     origins: dict[str, _Origin] = {fact.id: failure for failure, fact in failed_facts(data).items()}
     origins |= {fact.id: report for report, fact in death_facts(data).items()}
+    origins |= {fact.id: partition for partition, fact in split_facts(data).items() if partition}
     for episode in episodes(data).values():
         origins.setdefault(episode.fact.id, episode)
     for end in boot_ends(data).values():

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.nodes.partitions import Partition
 from ha_report.cluster.time_tolerances import COROSYNC_TO_PACEMAKER_LOSS, LINK_DETECTION_TIME
 from ha_report.facts.episodes import Episode, shutdown_of
 from ha_report.history.absences import Onset
@@ -53,3 +54,9 @@ def trouble_of_boot(end: BootEnd) -> NodeTrouble:
     return NodeTrouble(
         TroubleKind.LOST_NODE, NO_RESOURCE, end.boot.node, end.time_us, period, boot_end=end, request=end.request
     )
+
+
+def trouble_of_split(partition: Partition) -> Trouble:
+    """Return the trouble of a split.  It has no node, as the fault can be on either side."""
+    period = TimeRange(partition.begin_us - LINK_DETECTION_TIME, partition.begin_us)
+    return Trouble(TroubleKind.SPLIT, NO_RESOURCE, None, partition.begin_us, period)

@@ -28,6 +28,7 @@ class TroubleKind(Enum):
     REFUSED_START = "refused start"  # nothing failed, but the cluster does not start a resource
     REPLICATION = "replication"  # a running replica does not follow its primary
     LOST_NODE = "lost node"
+    SPLIT = "split"  # nodes kept running, but lost contact
     MESSAGE = "message"  # an error without context
 
 

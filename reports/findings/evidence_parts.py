@@ -75,7 +75,8 @@ def _entry_of(name: str, clue: Clue, evidence: TroubleEvidence) -> _Entry:
         return _Entry(aspect, label, Part(aspect, sentence, clue.proof))
     words = elide_middle(" ".join(clue.text.split()), _LONGEST_MESSAGE)
     if name == "unusual":
-        quotation = Phrase("{label}: {text}", label=clue.program, text=Phrase("“{words}”", words=words))
+        writer = Phrase("{resource} on {node}", resource=clue.program, node=clue.node) if clue.node else clue.program
+        quotation = Phrase("{label}: {text}", label=writer, text=Phrase("“{words}”", words=words))
         sentence = Phrase.joined((_time_word(clue, evidence), quotation))
         return _Entry(aspect, Phrase("Shortly before"), Part(aspect, sentence, clue.proof))
     label = Phrase("{speaker} said", speaker=clue.program) if clue.time else Phrase("End of {log}", log=clue.program)

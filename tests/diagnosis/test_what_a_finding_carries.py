@@ -12,6 +12,7 @@ from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
 from ha_report.results.finding import Basis
 from ha_report.troubles.by_fact import trouble_with_id
+from ha_report.troubles.model import TroubleKind
 from tests.support.cluster_data import data_of
 
 MORNING = Path(ha_report.__file__).parent / "demo/morning"
@@ -85,3 +86,39 @@ def test_an_old_reason_for_a_fencing_is_decided_and_certain_but_not_confirmed(tm
 def test_the_failed_stop_leads_where_an_old_scheduler_names_no_resource(tmp_path):
     failed = "crmd[9]: warning: Action 4 (ledger_stop_0) on blue failed (target: 0 vs. rc: 1): Error"
     assert first_finding(tmp_path, failed, *TO_BE_FENCED).rule == "stop-failed"
+
+
+def split_with_kernel_line(folder, writer, words):
+    for node, other in (("red", "blue"), ("blue", "red")):
+        lines = [
+            ("00:00", "pacemaker-controld[9]: notice: State transition S_TRANSITION_ENGINE -> S_IDLE"),
+            *[("10:00", f"kernel: {words}")] * (node == writer),
+            ("10:05", f"pacemaker-controld[9]: notice: Node {other} state is now lost"),
+            ("10:06", "pacemaker-controld[9]: notice: State transition S_ELECTION -> S_INTEGRATION"),
+            ("12:00", "pacemaker-controld[9]: notice: State transition S_TRANSITION_ENGINE -> S_IDLE"),
+        ]
+        (folder / node).mkdir()
+        (folder / node / "messages").write_text(
+            "".join(f"2025-05-04T10:{at}+00:00 {node} {text}\n" for at, text in lines)
+        )
+
+
+def ticket_of(folder):
+    CliRunner().invoke(analyze, [str(folder), "-o", str(folder / "out")], catch_exceptions=False)
+    return (folder / "out/report.md").read_text()
+
+
+@pytest.mark.parametrize("writer", ["red", "blue"])
+def test_a_split_is_decided_and_shows_the_kernel_lines_of_either_side(tmp_path, writer):
+    split_with_kernel_line(tmp_path, writer, "quux0: transmit ring error, draining")
+    with data_of(tmp_path) as data:
+        claim = findings_of(data)[0].claim
+        assert trouble_with_id(data, claim.trouble_id).kind is TroubleKind.SPLIT
+        assert any(tested.is_chosen for tested in claim.tested)
+    assert f"kernel on {writer}: “quux0: transmit ring error" in ticket_of(tmp_path)
+
+
+def test_the_ticket_on_a_daemon_error_shows_the_kernel_lines_before_it(tmp_path):
+    error = "sbd[4]: error: Cannot open watchdog device: /dev/watchdog"
+    assert first_finding(tmp_path, "kernel: quuxdog: timer handed to firmware", error).rule == "daemon-error"
+    assert "timer handed to firmware" in ticket_of(tmp_path)

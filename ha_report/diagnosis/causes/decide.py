@@ -14,7 +14,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSI
 from ha_report.results.finding import Basis
 from ha_report.translation import Phrase
 from ha_report.troubles.from_lost_nodes import NodeTrouble
-from ha_report.troubles.model import Trouble, TroubleKind
+from ha_report.troubles.model import Trouble
 
 # The first of these that a trouble has is its cause.  What is not listed, such as a broken object that no message
 # agrees with, never is.  An entry with a confidence takes only the causes that have it.
@@ -57,22 +57,23 @@ def decide(
 
     `result` is the cause that the rule offers, `match` the row that triggered the rule, and `nodes` all nodes with the trouble.
     """
-    if trouble.kind is not TroubleKind.REFUSED_START:  # else no program ran, so none has said anything
-        match = match or symptom_for(data, trouble)
-    if _can_be_outranked(trouble, result, match):
-        offers, row, said = _offers(data, trouble, result, match, nodes)
-    else:
-        offers, row, said = (result,), None, None
-    cause = min(offers, key=precedence_of)
-    if said is None or cause.kind is CauseKind.STATE:
-        return Decision(trouble, cause, offers, row=None, reason=None, leads=())
-    return Decision(trouble, cause, offers, row=row, reason=said.reason, leads=said.quoted)
+    match = match or symptom_for(data, trouble)
+    if not _can_be_outranked(trouble, result, match):
+        return decide_among(trouble, (result,))
+    offers, row, said = _offers(data, trouble, result, match, nodes)
+    decision = decide_among(trouble, offers)
+    if decision.cause.kind is CauseKind.STATE:
+        return decision
+    return decision._replace(row=row, reason=said.reason, leads=said.quoted)
+
+
+def decide_among(trouble: Trouble, offers: tuple[Cause, ...]) -> Decision:
+    """Choose by `PRECEDENCE`, without looking for further causes.  The earlier offer wins a tie."""
+    return Decision(trouble, min(offers, key=precedence_of), offers, row=None, reason=None, leads=())
 
 
 def _can_be_outranked(trouble: Trouble, result: Cause, match: FoundSymptom | None) -> bool:
     """Say whether reading the logs and asking the probes can give a cause that precedes the rule's."""
-    if trouble.kind is TroubleKind.REFUSED_START:
-        return False
     if isinstance(trouble, NodeTrouble) or (match and match.symptom.is_site_specific):
         return True
     return precedence_of(result) > _POSITIONS[CauseKind.PROBE, Basis.CONFIRMED]

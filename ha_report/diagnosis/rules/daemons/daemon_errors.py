@@ -125,6 +125,7 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, ove
         resource=problem.names.get("resource"),
         claim=Claim(
             over_us=over_us,
+            trouble_id=first if problem.severity == "error" else None,
             resources=tuple(named_resources(data) & set(problem.names.values())),
             still_reported_by=first.program if over_us is None and _is_still_reported(data, problem) else None,
         ),

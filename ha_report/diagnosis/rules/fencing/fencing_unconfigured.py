@@ -43,6 +43,7 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline, ids_of, with_reason
 from ha_report.diagnosis.findings.from_failures import merge_evidence
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.lock_manager import lock_manager_findings
@@ -61,6 +62,7 @@ from ha_report.logs.lines.status_lines import (
 from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
@@ -135,12 +137,14 @@ def _past_failure_finding(data: ClusterData, fencing: Fencing, proof: tuple[Evid
     corrections = tuple(step for device in unusable for step in device.remedy)
     if would_fail and not corrections:
         corrections = tuple(add_fence_devices(data))
-    return Finding(
-        severity="warning" if would_fail else "notice",
+    offer = state_cause(
         confidence=CERTAIN if would_fail else CAUSE_UNKNOWN,
-        title=headline(data, failed, Phrase("no fence device was available")),
-        cause=Phrase.joined(_cause_sentences([], unusable)),
+        headline=headline(data, failed, Phrase("no fence device was available")),
+        details=Phrase.joined(_cause_sentences([], unusable)),
         open_question=None if would_fail else WHAT_LED_TO_IT,
+    )
+    draft = Finding(
+        severity="warning" if would_fail else "notice",
         node=fencing.node,
         time=utc(fencing.begin_us),
         evidence=merge_evidence(
@@ -149,6 +153,7 @@ def _past_failure_finding(data: ClusterData, fencing: Fencing, proof: tuple[Evid
         remedy=corrections,
         claim=Claim(facts=ids_of(failed), over_us=fencing_wait_end_us(data, fencing)),
     )
+    return decided_finding(data, TroubleKind.FENCING, draft, offer)
 
 
 def _cannot_fence_finding(
@@ -190,13 +195,15 @@ def _cannot_fence_finding(
         remedy += confirm_off(data, node)
     refusals = refused.results[:2] if refused else ()
     loss_reports = departure.reports[:1] if departure else ()
-    return Finding(
+    offer = state_cause(
         confidence=confidence,
-        title=_title(node, unusable, has_no_devices=has_no_devices),
-        claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(data, node))),
-        cause=Phrase.joined(_cause_sentences(ineligible, unusable)),
-        parts=tuple(parts),
+        headline=_title(node, unusable, has_no_devices=has_no_devices),
+        details=Phrase.joined(_cause_sentences(ineligible, unusable)),
         open_question=WHAT_LED_TO_IT if confidence == CAUSE_UNKNOWN else None,
+    )
+    draft = Finding(
+        claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(data, node))),
+        parts=tuple(parts),
         node=node,
         time=utc(time_us),
         evidence=merge_evidence(
@@ -210,6 +217,7 @@ def _cannot_fence_finding(
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(data)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
+    return decided_finding(data, TroubleKind.FENCING, draft, offer)
 
 
 def _title(node: str, unusable: list[UnusableDevice], *, has_no_devices: bool) -> Phrase:
@@ -274,13 +282,9 @@ def _fencing_off_finding(data: ClusterData, lost: list[Departure]) -> Finding:
 
 
 def _nothing_starts_finding(data: ClusterData, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
-    return _no_device_draft(data, proof)._replace(
-        title=with_reason(
-            not_started_clause(data, stopped), Phrase("fencing is on, and no fence device is configured")
-        ),
-        resource=stopped[0],
-        claim=Claim(resources=tuple(stopped)),
-    )
+    title = with_reason(not_started_clause(data, stopped), Phrase("fencing is on, and no fence device is configured"))
+    draft = _no_device_draft(data, proof)._replace(resource=stopped[0], claim=Claim(resources=tuple(stopped)))
+    return decided_finding(data, TroubleKind.REFUSED_START, draft, state_cause(title, LIKELY, draft.cause))
 
 
 def _no_device_draft(data: ClusterData, proof: tuple[Evidence, ...]) -> Finding:

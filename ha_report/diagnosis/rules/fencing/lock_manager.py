@@ -5,6 +5,7 @@ a lost node is fenced; the agents clvmd, o2cb and lvmlockd, which need it.
 """
 
 from collections.abc import Iterator
+from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
@@ -17,7 +18,7 @@ from ha_report.cluster.model.core import Evidence, OcfRc
 from ha_report.cluster.nodes.fence_devices import (
     fencing_is_off,
 )
-from ha_report.cluster.operations.failure_wording import on_nodes_phrase
+from ha_report.cluster.operations.failure_wording import failure_title, on_nodes_phrase
 from ha_report.cluster.operations.folded_failures import failures, result_lines
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import (
@@ -25,15 +26,19 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
     watch,
 )
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
+from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.facts.of_failures import failed_facts
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Basis, Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import trouble_of_failure
 from ha_report.wording.phrases import listed
 
 _LOCK_MANAGERS = ("controld",)
@@ -73,16 +78,20 @@ def lock_manager_findings(data: ClusterData, no_device_evidence: tuple[Evidence,
         confidence = CERTAIN
     else:
         confidence = LIKELY
-    yield Finding(
+    offer = Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.CONFIRMED if refused and fencing_is_off(data) else Basis.STATED,
+        clause=title,
         confidence=confidence,
-        title=title,
-        cause=Phrase(
+        headline=title,
+        details=Phrase(
             "Without fencing, two nodes could write to the same disk after the network fails, and destroy its data. So the lock"
             " manager does not start, or waits for a fencing that never comes."
         ),
+    )
+    draft = Finding(
         parts=tuple(fact_parts(data, (failed_facts(data)[failure] for failure in client_failures), Aspect.IMPACT)),
         claim=Claim(
-            basis=Basis.CONFIRMED if refused and fencing_is_off(data) else Basis.STATED,
             facts=ids_of(*(failed_facts(data)[failure] for failure in (*failed, *client_failures))),
         ),
         resource=names[0],
@@ -99,6 +108,8 @@ def lock_manager_findings(data: ClusterData, no_device_evidence: tuple[Evidence,
         verify=(Phrase("The lock manager must run on all nodes:"), storage.DLM_STATUS, watch(data)),
         references=("agents/ocf/controld of Pacemaker: it refuses to start while fencing is off",),
     )
+    frame = FindingFrame(partial(failure_title, failed[:1]), after=cleanup_steps(data, (*failed, *client_failures)))
+    yield investigate_draft(data, offer, draft, trouble_of_failure(data, failed[0]), frame)
 
 
 def _requires_fencing(data: ClusterData, failure: Failure) -> bool:

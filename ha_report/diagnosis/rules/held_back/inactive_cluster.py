@@ -18,6 +18,7 @@ from ha_report.cluster.time_order import untimed_first
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
 from ha_report.diagnosis.findings.state_clauses import no_quorum_clause, offline_clause, standby_clause
 from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding, stop_all_evidence
@@ -38,6 +39,7 @@ from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed
 
 _MAX_VOTERS = 3  # missing voters named in a title
@@ -149,16 +151,17 @@ def no_quorum_findings(data: ClusterData, stopped: list[str], failed: list[str])
     if names := [*stopped, *failed]:
         yield not_started_finding(data, names, why, cause, lines, remedy, confidence=confidence, lacks_quorum=True)
     else:
-        yield Finding(
+        offer = state_cause(
+            confidence=confidence, headline=Phrase("No resource is started: {why}", why=why), details=cause
+        )
+        draft = Finding(
             severity="error" if _inquorate_status(data) else "warning",
-            confidence=confidence,
-            title=Phrase("No resource is started: {why}", why=why),
-            cause=cause,
             evidence=lines,
             remedy=remedy,
             verify=(Phrase("Check that the cluster is quorate:"), QUORUM),
             claim=Claim(includes_quorum=True),
         )
+        yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
 
 
 def _missing_votes_clause(data: ClusterData) -> Phrase:
@@ -303,12 +306,12 @@ def _waiting_node_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield a finding for each node about which the files show only that corosync is waiting for the others."""
     last = {event.writer: event for event in _waiting_events(data) if event.writer}
     for node, event in last.items():
-        yield Finding(
+        offer = state_cause(
             confidence=CAUSE_UNKNOWN,
-            title=with_reason(
+            headline=with_reason(
                 no_quorum_clause(data, node), Phrase("it is waiting until it has seen all nodes of the cluster")
             ),
-            cause=Phrase(
+            details=Phrase(
                 "corosync has {votes} of {expected} votes there. At startup it waits until it has seen all nodes once"
                 " (wait_for_all, which two_node: 1 turns on), and the cluster starts nothing. These files do not show"
                 " why the others are missing.",
@@ -316,6 +319,8 @@ def _waiting_node_findings(data: ClusterData) -> Iterator[Finding]:
                 expected=event.reason or "?",
             ),
             open_question=Phrase("why the others are missing is not known"),
+        )
+        draft = Finding(
             node=node,
             claim=Claim(includes_quorum=True),
             time=utc(event.time_us),
@@ -324,3 +329,4 @@ def _waiting_node_findings(data: ClusterData) -> Iterator[Finding]:
             verify=(Phrase("Check that the cluster is quorate:"), QUORUM),
             references=("votequorum(5): wait_for_all",),
         )
+        yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)

@@ -24,6 +24,7 @@ from ha_report.diagnosis.advice import (
     show_scores,
 )
 from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
 from ha_report.diagnosis.findings.state_clauses import not_started_clause, stopped_clause
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, is_held_by_setting, outage_chains
 from ha_report.diagnosis.rule_definition import rule
@@ -64,9 +65,10 @@ from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import without_dependencies
 from ha_report.placement.reasons.without_cib import hidden_banned_resources
-from ha_report.results.finding import Claim, Depth, Finding, Topic
+from ha_report.results.finding import Basis, Claim, Depth, Finding, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _KINDS_NOT_ABOUT_SCORES = ("starts", "node-lost", "node-lost-for-good")
@@ -225,11 +227,14 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
     if are_all_stopped and len(stopped) > 1:
         summary = Phrase("Nothing is running: {state}", state=summary)
     cause, lines = _status_hint(data, stopped[0])
-    yield Finding(
-        severity="error" if are_all_stopped else "warning",
+    offer = state_cause(
         confidence=LIKELY,
-        title=Phrase("{what}, though no operation is listed as failed", what=summary),
-        cause=cause,
+        headline=Phrase("{what}, though no operation is listed as failed", what=summary),
+        details=cause,
+        basis=Basis.NONE,
+    )
+    draft = Finding(
+        severity="error" if are_all_stopped else "warning",
         resource=stopped[0],
         claim=Claim(resources=tuple(stopped), depth=Depth.STATE),
         evidence=(*status_line_of(data, stopped[0], "topped"), *lines),
@@ -239,6 +244,7 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
             show_scores(data),
         ),
     )
+    yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
 
 
 def _status_hint(data: ClusterData, resource: str) -> tuple[Phrase, tuple[Evidence, ...]]:
@@ -289,11 +295,13 @@ def _no_eligible_node_findings(data: ClusterData, name: str) -> Iterator[Finding
         cause = Phrase(
             "Nothing failed. Utilization, or constraints of the resources that it depends on, may exclude every node."
         )
-    yield Finding(
-        severity="warning",
+    offer = state_cause(
         confidence=LIKELY if related_constraints else POSSIBLE,
-        title=with_reason(not_started_clause(data, [name]), Phrase("no node is eligible to run it")),
-        cause=cause,
+        headline=with_reason(not_started_clause(data, [name]), Phrase("no node is eligible to run it")),
+        details=cause,
+    )
+    draft = Finding(
+        severity="warning",
         resource=name,
         time=utc(events[-1].time_us),
         evidence=quotes(data, [events[-1], *(constraint.source for constraint in related_constraints[:6])]),
@@ -304,3 +312,4 @@ def _no_eligible_node_findings(data: ClusterData, name: str) -> Iterator[Finding
         ),
         references=("Pacemaker Explained: location constraints, rules, utilization",),
     )
+    yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)

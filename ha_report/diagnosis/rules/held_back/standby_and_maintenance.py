@@ -14,6 +14,7 @@ from ha_report.cluster.nodes.unmonitored_services import DeadService, dead_servi
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
 from ha_report.diagnosis.findings.fact_sentences import ids_of, with_reason
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
 from ha_report.diagnosis.findings.state_clauses import maintenance_clause, not_started_clause, standby_clause
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
@@ -25,6 +26,7 @@ from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_state
 
@@ -121,15 +123,17 @@ def maintenance_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
         title = Phrase("The whole cluster is in maintenance: nothing is started, stopped or recovered there")
     else:
         title = Phrase("{state}: nothing is started, stopped or recovered there", state=maintenance_clause(data, nodes))
-    yield Finding(
-        severity="error" if down else "notice",
-        claim=Claim(resources=tuple(down), stated=ids_of(*facts_at_end(data, FactKind.MAINTENANCE))),
+    offer = state_cause(
         confidence=CERTAIN,
-        title=title,
-        cause=Phrase(
+        headline=title,
+        details=Phrase(
             "In maintenance the cluster changes nothing, even if a resource fails. Nothing is monitored: the status"
             " shows the last known state."
         ),
+    )
+    draft = Finding(
+        severity="error" if down else "notice",
+        claim=Claim(resources=tuple(down), stated=ids_of(*facts_at_end(data, FactKind.MAINTENANCE))),
         resource=down[0] if down else None,
         node=nodes[0] if nodes else None,
         evidence=(
@@ -142,6 +146,7 @@ def maintenance_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
             *end_commands,
         ),
     )
+    yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
 
 
 def _unnoticed_failure_finding(data: ClusterData, dead: list[DeadService], end_commands: tuple[str, ...]) -> Finding:

@@ -9,8 +9,7 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.advice import watch
 from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import with_reason
-from ha_report.diagnosis.findings.from_cause import investigate_draft
-from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.from_records import decided_finding
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.history.downtime import downtime
@@ -19,7 +18,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Basis, Claim, Finding
 from ha_report.times import utc
-from ha_report.troubles.model import Trouble, TroubleKind
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed
 
 
@@ -60,8 +59,7 @@ def not_started_finding(
         remedy=remedy,
         verify=(watch(data),),
     )
-    trouble = Trouble(TroubleKind.REFUSED_START, names[0], node)
-    return investigate_draft(data, offer, draft, trouble, FindingFrame())
+    return decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
 
 
 def _basis(data: ClusterData, names: Sequence[str], evidence: Sequence[Evidence], confidence: Confidence) -> Basis:

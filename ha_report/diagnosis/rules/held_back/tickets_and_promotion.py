@@ -27,6 +27,7 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import refused_copies
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
 from ha_report.diagnosis.findings.promotion_waits import wait_finding, waits_for_failed_start
 from ha_report.diagnosis.findings.state_clauses import (
     despite_running,
@@ -45,6 +46,7 @@ from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.without_cib import hidden_banned_resources
 from ha_report.results.finding import Claim, Finding
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
@@ -85,10 +87,9 @@ def _forbidden_promotion_findings(data: ClusterData, stopped: list[str]) -> Iter
         title = with_reason(unpromoted_clause(data, name), why)
         full_title = title + _dependents_suffix(dependents)
         is_intended = blocking.roots[0].kind == "not-to-be-promoted" and not dependents
-        yield Finding(
+        offer = state_cause(confidence=LIKELY, headline=full_title if len(full_title) <= LONGEST_HEADLINE else title)
+        draft = Finding(
             severity="notice" if is_intended else "error",
-            confidence=LIKELY,
-            title=full_title if len(full_title) <= LONGEST_HEADLINE else title,
             parts=blocking.parts(data, title),
             resource=name,
             claim=Claim(resources=(name, *dependents)),
@@ -96,6 +97,7 @@ def _forbidden_promotion_findings(data: ClusterData, stopped: list[str]) -> Iter
             remedy=(*blocking.remedy(data), *_promotion_score_steps(data, blocking)),
             verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
         )
+        yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
 
 
 def _has_other_cause(data: ClusterData, name: str, blocking: Obstacles) -> bool:
@@ -162,10 +164,12 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
         title += _dependents_suffix(dependents)
         if unrelated:
             title += stopped_suffix
-        yield Finding(
+        offer = state_cause(
             confidence=LIKELY,
-            title=title,
-            cause=cause + _promotion_ban_sentence(bans) + _newer_data_sentence(offline),
+            headline=title,
+            details=cause + _promotion_ban_sentence(bans) + _newer_data_sentence(offline),
+        )
+        draft = Finding(
             resource=name,
             claim=Claim(resources=(name, *dependents)),
             evidence=quotes(data, [constraint.source for constraint in (*bans, clone, *colocations) if constraint]),
@@ -176,6 +180,7 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
             ),
             verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
         )
+        yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
 
 
 def _is_colocated_with_stopped(data: ClusterData, names: set[str], failed: set[str]) -> bool:
@@ -263,23 +268,26 @@ def _missing_ticket_findings(data: ClusterData, stopped: list[str]) -> Iterator[
             continue
         match = _TICKET.search(constraint.text)
         ticket = next((name for name in match.groups() if name), "") if match else ""
-        yield Finding(
-            severity="warning",  # the other site of a geo cluster has no ticket, either
+        offer = state_cause(
             confidence=LIKELY,
-            title=Phrase.counted(
+            headline=Phrase.counted(
                 "{state}: it needs the ticket {ticket}",
                 "{state}: they need the ticket {ticket}",
                 len(names),
                 state=not_started_clause(data, names, listed(names)),
                 ticket=ticket,
             ),
-            cause=Phrase(
+            details=Phrase(
                 "Nothing failed: a ticket constraint lets them run only at the site that holds the ticket, and nothing"
                 " shows that it was granted to this one."
             ),
+        )
+        draft = Finding(
+            severity="warning",  # the other site of a geo cluster has no ticket, either
             resource=names[0],
             claim=Claim(resources=tuple(names)),
             evidence=quotes(data, [constraint.source]),
             remedy=tuple(grant_ticket(data, ticket)),
             verify=(Phrase("The ticket must be granted:"), SHOW_TICKETS),
         )
+        yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)

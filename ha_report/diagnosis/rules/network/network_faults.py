@@ -16,10 +16,11 @@ from ha_report.cluster.nodes.partitions import Partition, links_lost, partitions
 from ha_report.cluster.nodes.ping_attributes import nodes_without_ping
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, networking, watch_attributes
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.node_causes import WHY_FROZEN, suspect_of_loss, token_timeout_parts
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, state_headline
-from ha_report.diagnosis.findings.from_failures import merge_evidence
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.reason_chain.origins import why_no_device_vote
 from ha_report.diagnosis.rule_definition import rule
@@ -39,11 +40,12 @@ from ha_report.facts.of_cluster import split_facts
 from ha_report.facts.of_stalls import stall_seconds, stalls_of_split
 from ha_report.history.absences import Onset
 from ha_report.history.last_state import stopped_everywhere
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
@@ -76,7 +78,6 @@ def _partition_finding(data: ClusterData, partition: Partition) -> Finding:
     absent = [loss.fact for loss in losses if loss.absence and loss.onset is Onset.CUT_OFF]
     fact = absent[0] if len(absent) == len(nodes) == 1 else split
     still_split = split_facts(data).get(None) if partition is partitions(data)[-1] else None
-    conclusion = _partition_conclusion(data, partition, fact)
     reports = [departure.reports[0] for departure in partition.departures][:3]
     stalls = stalls_of_split(data, partition)
     sources: list[Source | Event] = [
@@ -84,52 +85,49 @@ def _partition_finding(data: ClusterData, partition: Partition) -> Finding:
         *(stall.sources[0] for stall in stalls[:1]),
         *reports,
     ]
-    return conclusion._replace(
-        confidence=CERTAIN if partition.cut_off else LIKELY,
-        parts=(*conclusion.parts, *fact_parts(data, links_of_split(data, partition))),
-        node=conclusion.node or next(iter(partition.cut_off), None),
+    frozen = (loss.fact.id for loss in losses if len(stalls) == 1 and loss.node == stalls[0].node)
+    draft = Finding(
+        node=next(iter(partition.cut_off), None),
         claim=Claim(
             nodes=nodes,
             includes_quorum=not set(nodes).isdisjoint(partition.without_quorum),
             facts=ids_of(fact, split, *(loss.fact for loss in losses), still_split),
             stated=ids_of(*stalls),
+            trouble_id=next(frozen, None),
         ),
         time=utc(partition.begin_us),
-        evidence=merge_evidence(
-            conclusion.evidence, quotes(data, [*sources, property_source(data, "no-quorum-policy")])
-        ),
+        evidence=quotes(data, [*sources, property_source(data, "no-quorum-policy")]),
         verify=(Phrase("Check that all links are connected and all nodes are members:"), LINKS, QUORUM),
         references=("corosync.conf(5): interface, link_mode, token",),
     )
+    finding = decided_finding(data, TroubleKind.SPLIT, draft, *_partition_causes(data, partition, fact))
+    return finding._replace(parts=(*finding.parts, *fact_parts(data, links_of_split(data, partition))))
 
 
-def _partition_conclusion(data: ClusterData, partition: Partition, fact: Fact) -> Finding:
-    """Return the title, cause and steps: a frozen host, else a network card or the change just before."""
-    stalls = stalls_of_split(data, partition)
+def _partition_causes(data: ClusterData, partition: Partition, fact: Fact) -> Iterator[Cause]:
+    """Offer a frozen host, and then the faults of the network, each with the change just before."""
+    stalls, confidence = stalls_of_split(data, partition), CERTAIN if partition.cut_off else LIKELY
     if len(stalls) == 1 and (frozen := stalls[0].node):
-        why = describe_start(data, stalls, None).text
+        title = headline(data, fact, describe_start(data, stalls, None).text)
         steps = tuple(stall_steps(data, frozen, stall_seconds(stalls[0])))
-        return Finding(
-            title=headline(data, fact, why),
-            cause=WHY_FROZEN,
-            parts=token_timeout_parts(data, frozen),
-            remedy=steps,
-        )
+        yield state_cause(title, confidence, WHY_FROZEN)._replace(parts=token_timeout_parts(data, frozen), fix=steps)
     suspect = suspect_of_loss(data, _nodes(partition), partition.begin_us)
     if suspect is None:
-        return _network_fault_conclusion(data, partition, fact)
-    finding = _network_fault_conclusion(data, partition, fact, suspect.clause)
-    steps = () if suspect.is_firewall and not finding.evidence else finding.remedy
-    return finding._replace(parts=suspect.parts, remedy=(*suspect.steps, *steps))
+        yield from _network_causes(data, partition, fact, confidence)
+        return
+    for cause in _network_causes(data, partition, fact, confidence, suspect.clause):
+        steps = () if suspect.is_firewall and not cause.evidence else cause.fix
+        yield cause._replace(parts=suspect.parts, fix=(*suspect.steps, *steps))
 
 
-def _network_fault_conclusion(data: ClusterData, partition: Partition, fact: Fact, occasion: str = "") -> Finding:
+def _network_causes(
+    data: ClusterData, partition: Partition, fact: Fact, confidence: Confidence, occasion: str = ""
+) -> Iterator[Cause]:
     for node in partition.cut_off or _nodes(partition):
         if card := card_fault(data, node, fact.time_us) or card_fault(data, node, partition.begin_us):
             why = card.fault if node == fact.node else Phrase("on {node}, {fault}", node=node, fault=card.fault)
-            return Finding(
-                title=headline(data, fact, why) + occasion, node=node, evidence=card.lines, remedy=card.remedy
-            )
+            offer = state_cause(headline(data, fact, why) + occasion, confidence)
+            yield offer._replace(node=node, evidence=card.lines, fix=card.remedy)
     step = Phrase(
         "On {nodes|each node}, check the network to the others (cable, switch, VLAN, firewall):",
         nodes=listed(partition.cut_off),
@@ -138,10 +136,10 @@ def _network_fault_conclusion(data: ClusterData, partition: Partition, fact: Fac
         "{nodes|The nodes} kept running, so the fault is most likely in the network.",
         nodes=listed(sorted(_nodes(partition))),
     )
-    return Finding(
-        title=headline(data, fact) + occasion,
-        cause=Phrase.joined(frozen_host_sentences(data, partition)) or cause,
-        remedy=(step, LINKS, networking.INTERFACES, *second_link_advice(data)),
+    details = Phrase.joined(frozen_host_sentences(data, partition)) or cause
+    yield state_cause(headline(data, fact) + occasion, confidence, details)._replace(
+        kind=CauseKind.RULE,  # inferred, so any recorded fault precedes it
+        fix=(step, LINKS, networking.INTERFACES, *second_link_advice(data)),
     )
 
 

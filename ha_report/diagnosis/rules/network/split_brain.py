@@ -46,6 +46,7 @@ from ha_report.diagnosis.advice.absent_nodes import second_link_advice
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, with_reason
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
 from ha_report.diagnosis.findings.state_clauses import split_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.all_facts import facts_of, facts_of_resource
@@ -59,6 +60,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed
 from ha_report.wording.statements import describe_start
 
@@ -116,11 +118,13 @@ def _split_brain_finding(data: ClusterData, partition: Partition) -> Finding:
     remedy.append(
         Phrase("Then check the data of {names|the resources} for writes made on both sides.", names=listed(names))
     )
-    return Finding(
-        severity="warning" if not is_still_split and is_stopped_on_all_nodes(data) else "error",
+    offer = state_cause(
         confidence=CERTAIN if names or partition.active_twice_events else LIKELY,
-        title=_split_title(data, split, names),
-        cause=Phrase.joined(_split_cause(data, partition)),
+        headline=_split_title(data, split, names),
+        details=Phrase.joined(_split_cause(data, partition)),
+    )
+    draft = Finding(
+        severity="warning" if not is_still_split and is_stopped_on_all_nodes(data) else "error",
         parts=tuple(fact_parts(data, links_of_split(data, partition))),
         resource=names[0] if names else None,
         claim=Claim(
@@ -137,6 +141,7 @@ def _split_brain_finding(data: ClusterData, partition: Partition) -> Finding:
         ),
         references=("Clusters from Scratch: fencing; corosync votequorum(5): two_node",),
     )
+    return decided_finding(data, TroubleKind.SPLIT, draft, offer)
 
 
 def _split_cause(data: ClusterData, partition: Partition) -> Iterator[str]:
@@ -230,16 +235,16 @@ def separate_clusters_finding(data: ClusterData, separated: SeparatedNodes) -> F
     else:
         confidence = CAUSE_UNKNOWN
     time_us = separated.refused[0].time_us if separated.refused else separated.time_us
-    return Finding(
+    offer = state_cause(
+        confidence=confidence, headline=title, details=Phrase.joined(_separation_sentences(data, separated))
+    )
+    draft = Finding(
         claim=Claim(
             resources=tuple(down),
             nodes=tuple(separated.nodes),
             includes_quorum=bool(down),
             facts=ids_of(*(fact for fact in states if fact.lasts)),
         ),
-        confidence=confidence,
-        title=title,
-        cause=Phrase.joined(_separation_sentences(data, separated)),
         parts=(
             Part(Aspect.OPEN, "" if has_cause else _NETWORK_OR_KEYS),
             Part(Aspect.MEANING, _duplicate_resources_sentence(data, separated)),
@@ -251,6 +256,7 @@ def separate_clusters_finding(data: ClusterData, separated: SeparatedNodes) -> F
         verify=(Phrase("Check that each node sees all the others:"), watch(data), LINKS),
         references=("corosync.conf(5): crypto_cipher, crypto_hash, keyfile",),
     )
+    return decided_finding(data, TroubleKind.SPLIT, draft, offer)
 
 
 def _separation_clause(separated: SeparatedNodes) -> Phrase:

@@ -11,6 +11,7 @@ from ha_report.cluster.nodes.membership_changes import name_if_known
 from ha_report.cluster.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
 from ha_report.facts.episodes import Episode, episodes, quorum_lost_in
 from ha_report.facts.model import Fact
 from ha_report.files.safe_regex import lazy_compile
@@ -19,7 +20,7 @@ from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles.from_lost_nodes import trouble_of_episode
-from ha_report.troubles.model import TimeRange
+from ha_report.troubles.model import TimeRange, TroubleKind
 from ha_report.wording.phrases import listed
 
 _MEMBERS = lazy_compile(r"\bmembers=(\d+)|Members\[(\d+)\]")
@@ -55,15 +56,17 @@ def _cut_off_finding(data: ClusterData, node: str, lost: list[Episode], quorum: 
     changes = logged_during(data, node, period, "nic-link")
     faults = [event for event in changes if event.value_text.lower() not in ("up", "gained")]
     reports = [episode.departure.reports[0] for episode in lost[:2]]
-    return Finding(
+    offer = state_cause(
         confidence=CERTAIN if faults else LIKELY,
-        title=headline(data, quorum, _likely_cause(data, node, period, faults)),
-        cause=Phrase(
+        headline=headline(data, quorum, _likely_cause(data, node, period, faults)),
+        details=Phrase(
             "It lost contact with {others} at once. They may be healthy and see each other.",
             others=listed(episode.node for episode in lost),
         ),
+    )
+    draft = Finding(
         node=name_if_known(node),
-        claim=Claim(includes_quorum=True, facts=ids_of(quorum)),
+        claim=Claim(includes_quorum=True, facts=ids_of(quorum), trouble_id=reports[0]),
         time=utc(first.time_us),
         evidence=quotes(data, [*faults[:1], *first.proof[:2], *reports, *quorum.sources[:1]]),
         remedy=(
@@ -73,3 +76,4 @@ def _cut_off_finding(data: ClusterData, node: str, lost: list[Episode], quorum: 
         ),
         verify=(Phrase("Check that each node sees all the others:"), QUORUM),
     )
+    return decided_finding(data, TroubleKind.SPLIT, draft, offer)

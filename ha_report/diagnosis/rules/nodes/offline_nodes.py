@@ -13,6 +13,7 @@ from ha_report.cluster.nodes.membership_changes import other_names
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, headline, ids_of
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
 from ha_report.diagnosis.findings.state_clauses import offline_clause
 from ha_report.facts.episodes import lasting_absence
 from ha_report.facts.model import Fact, FactKind
@@ -27,9 +28,10 @@ from ha_report.logs.lines.status_lines import (
     status_lines_with_marks,
     unclean_nodes,
 )
-from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part
+from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _LOST_STATES = ("lost", "dead")
@@ -123,15 +125,14 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     else:
         time_us = None
     if stopped:
-        depth = Depth.CAUSE
+        depth, severity = Depth.CAUSE, "error" if unclean_leaves else "notice"
     elif unclean_leaves:
-        depth = Depth.FAILURE
+        depth, severity = Depth.FAILURE, "error"
     else:
-        depth = Depth.STATE
+        depth, severity = Depth.STATE, "warning"
     loss = Fact(FactKind.ABSENT, Bounds(), None, node=name, how=Onset.LOST.value)  # its lines have no times
     draft = Finding(
-        severity="warning",
-        confidence=LIKELY if lost else POSSIBLE,
+        severity=severity,
         parts=() if stopped or unclean_leaves else (Part(Aspect.OPEN, unknown),),
         claim=Claim(
             depth=depth,
@@ -148,15 +149,18 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     )
     if stopped:
         title = Phrase("The cluster was stopped on {name}", name=name)
-        cause = Phrase("Its own log shows the cluster daemons shutting down.")
-        return draft._replace(
-            severity="error" if unclean_leaves else "notice", confidence=CERTAIN, title=title, cause=cause
+        offer = state_cause(title, CERTAIN, Phrase("Its own log shows the cluster daemons shutting down."))
+    elif unclean_leaves:
+        offer = state_cause(
+            headline(data, loss, Phrase("it crashed, froze, or lost power or its network")),
+            CAUSE_UNKNOWN,
+            Phrase("It did not send the leave message that a node sends when it shuts down."),
         )
-    if not unclean_leaves:
-        return draft._replace(title=headline(data, loss) if lost else offline_clause(data, [name]))
-    title = headline(data, loss, Phrase("it crashed, froze, or lost power or its network"))
-    cause = Phrase("It did not send the leave message that a node sends when it shuts down.")
-    return draft._replace(severity="error", confidence=CAUSE_UNKNOWN, title=title, cause=cause)
+    elif lost:
+        offer = state_cause(headline(data, loss), LIKELY, basis=Basis.NONE)
+    else:
+        offer = state_cause(offline_clause(data, [name]), POSSIBLE, basis=Basis.NONE)
+    return decided_finding(data, TroubleKind.LOST_NODE, draft, offer)
 
 
 def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> Finding:
@@ -187,10 +191,12 @@ def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> 
     ]
     if not is_member:
         remedy += confirm_off(data, node.name)
-    return Finding(
+    offer = state_cause(
         confidence=CERTAIN if devices and not is_member else CAUSE_UNKNOWN,
-        title=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
-        cause=cause,
+        headline=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
+        details=cause,
+    )
+    draft = Finding(
         parts=(awaiting_fencing_part(data, node.name),),
         claim=Claim(facts=ids_of(lasting_absence(data, node.name))),
         node=node.name,
@@ -198,6 +204,7 @@ def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> 
         evidence=_offline_status_lines(data, node.name),
         remedy=tuple(remedy),
     )
+    return decided_finding(data, TroubleKind.LOST_NODE, draft, offer)
 
 
 def _offline_status_lines(data: ClusterData, name: str) -> tuple[Evidence, ...]:
