@@ -108,24 +108,6 @@ def failed_by_resource(data: ClusterData) -> dict[str, list[FailedOperation]]:
     return grouped(data.failed_operations, lambda failed: base_name(failed.resource))
 
 
-def first_event_about(
-    data: ClusterData,
-    resources: Iterable[str],
-    kinds: tuple[str, ...],
-    since_us: int | None,
-    node_or_value: str | None = None,
-) -> Event | None:
-    """Return the first event of `kinds` about `resources` from `since_us` on, in the most detailed log that has one.
-
-    With `node_or_value`, only events with this node or value count.
-    """
-    for events in _events_by_log_rank(data, frozenset(resources), kinds, node_or_value):
-        first = 0 if since_us is None else bisect_left(events, since_us - SECOND, key=time_or_end)
-        if first < len(events):
-            return events[first]
-    return None
-
-
 @per_cluster
 def _events_by_log_rank(
     data: ClusterData, resources: frozenset[str], kinds: tuple[str, ...], node_or_value: str | None

@@ -180,14 +180,6 @@ def membership_after(data: ClusterData, node: str | None, time_us: int | None) -
     return None
 
 
-def has_returned(data: ClusterData, node: str, time_us: int | None) -> bool:
-    """Say whether a node has rejoined the cluster since a time, so that nothing waits for it any longer."""
-    if time_us is None:
-        return False
-    member = membership_after(data, node, time_us)
-    return member is not None and is_later(member.begin_us, time_us)
-
-
 def rejoined_after_boot(data: ClusterData, node: str | None, time_us: int | None) -> int | None:
     """Return when a node that is away at the end was a member again, after the first boot since a time."""
     if not (node and time_us and current_away_periods(data, node)):

@@ -72,14 +72,6 @@ def departures(data: ClusterData) -> tuple[Departure, ...]:
     return tuple(sorted(classified, key=lambda departure: departure.time_us))
 
 
-def fencings_after(data: ClusterData, departure: Departure) -> list[Fencing]:
-    """Return the successful fencings of a node that was lost."""
-    if departure.kind != "lost":
-        return []
-    attempts = fencings_while_away(data, departure.time_us, departure.back_us)
-    return [fencing for fencing in attempts if fencing.succeeded and fencing.node == departure.node]
-
-
 def leave_message(data: ClusterData, departure: Departure) -> Event | None:
     """Return the line that shows that corosync left in good order on a node that Pacemaker then took for lost.
 

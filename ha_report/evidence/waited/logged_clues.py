@@ -17,7 +17,7 @@ from ha_report.evidence.said import first_of_each_shape
 from ha_report.evidence.voice import voice_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.gathered_sections import gathered_sections
-from ha_report.logs.reader.jobs import finished_unit_in, unit_job_in
+from ha_report.logs.reader.jobs import cron_job_in, finished_command_in, finished_unit_in, unit_job_in
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import node_messages, system_messages
 from ha_report.results.trouble_evidence import Clue
@@ -27,7 +27,6 @@ from ha_report.troubles.model import TimeRange, Trouble
 from ha_report.wording.phrases import format_time
 
 _JOB_LINE = lazy_compile(r"(?i:crond?)\[|systemd\[1\]: (?:[A-Za-z ]{0,16} )?[\w@.:-]+\.service")
-_CRON = lazy_compile(r"\(\S+\) CMD(?P<end>END)? \((?P<command>.+)\)")
 _SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+|^ *[\w./-]+(?= |$)")
 _PID = lazy_compile(r"\[(\d{1,9})\]")
 _LOCK_FILE = lazy_compile(r"(?:\b|_)(?:lock|lck)\b")
@@ -97,11 +96,11 @@ def _cron_runs(messages: Sequence[LogMessage]) -> Iterator[_JobRun]:
     """Yield the runs whose end cron would log: cronie as CMDEND, Debian's as the end of the parent's PAM session."""
     sessions = {_pid(line): line.time_us for line in messages if "(cron:session): session opened" in line.text}
     closed = {_pid(line): line.time_us for line in messages if "(cron:session): session closed" in line.text}
-    commands = [(line, found) for line in messages if (found := _CRON.match(line.text))]
-    ends = [(line.time_us, found["command"]) for line, found in commands if found["end"]]
-    for line, found in sorted(commands, key=lambda pair: _pid(pair[0])):
-        scripts = _SCRIPT.findall(found["command"])
-        if found["end"] or not scripts:
+    jobs = [(line, job) for line in messages if (job := cron_job_in(line))]
+    ends = [(line.time_us, command) for line in messages if (command := finished_command_in(line))]
+    for line, job in sorted(jobs, key=lambda pair: _pid(pair[0])):
+        scripts = _SCRIPT.findall(job.command)
+        if not scripts:
             continue
         name = posixpath.basename(next((script for script in scripts if "/" in script), scripts[0]).strip())
         parents = [
@@ -111,7 +110,7 @@ def _cron_runs(messages: Sequence[LogMessage]) -> Iterator[_JobRun]:
             del sessions[min(parents)]
             yield _JobRun(name, line, closed.get(min(parents)))
         elif ends:
-            later = (time_us for time_us, command in ends if command == found["command"] and time_us >= line.time_us)
+            later = (time_us for time_us, command in ends if command == job.command and time_us >= line.time_us)
             yield _JobRun(name, line, next(later, None))
 
 

@@ -14,6 +14,7 @@ from ha_report.logs.reader.node_messages import system_messages, whole_seconds
 from ha_report.troubles.model import TimeRange
 
 _CRON_JOB = lazy_compile(r"\((?P<user>\S+)\) CMD \((?P<command>.+)\)")
+_CRON_END = lazy_compile(r"\(\S+\) CMDEND \((?P<command>.+)\)")
 _UNIT_JOB = lazy_compile(r"(?P<verb>Starting|Started|Stopping|Reloading) (?P<unit>[\w@.:-]+\.(?:service|mount))\b")
 _UNIT_END = lazy_compile(
     r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |\.$|: Deactivated|: Succeeded|: Failed with)"
@@ -53,6 +54,12 @@ def cron_job_in(message: LogMessage) -> CronJob | None:
     """Return the cron job whose start a message reports."""
     job = _CRON_JOB.match(message.text, 0, MAX_QUOTE_LENGTH)
     return CronJob(job["user"], job["command"].strip()) if job else None
+
+
+def finished_command_in(message: LogMessage) -> str | None:
+    """Return the command of the cron job whose end a message reports; only cronie logs that."""
+    end = _CRON_END.match(message.text, 0, MAX_QUOTE_LENGTH)
+    return end["command"].strip() if end else None
 
 
 def unit_job_in(message: LogMessage) -> UnitJob | None:
