@@ -18,6 +18,8 @@ from ha_report.times import SECOND
 
 MAX_TEXT_LENGTH = 4096  # rules see no more characters, as some regexes take quadratic time
 SYSTEM_PROGRAMS = ("kernel", "systemd", "chronyd")
+# The open bounds of a period.  They are for searching and sorting, never for printing or measuring.
+START_OF_TIME = 0
 END_OF_TIME = 1 << 62
 # If several files have the same message, prefer the more detailed log.
 _LOGS_BY_DETAIL = ("pacemaker.log", "corosync.log", "ha-log", "messages", "syslog")

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from enum import Enum
 from typing import NamedTuple, TypeVar
 
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import Event, Source
 from ha_report.history.time_bounds import Bounds
 
@@ -86,7 +86,7 @@ class Fact(NamedTuple):
     @property
     def span(self) -> tuple[int, int]:
         """The longest period in which it may have been true."""
-        return self.begin.earliest_us or 0, (self.end and self.end.latest_us) or END_OF_TIME
+        return self.begin.earliest_us or START_OF_TIME, (self.end and self.end.latest_us) or END_OF_TIME
 
     @property
     def length(self) -> Bounds:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import between, distinct_events, events_of
+from ha_report.cluster.event_lookups import START_OF_TIME, between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import name_if_known, node_names
@@ -41,7 +41,7 @@ def links_of_split(data: ClusterData, partition: Partition) -> list[Fact]:
 
 def is_part_of_departure(data: ClusterData, link: Fact) -> bool:
     """Say whether a link went down as a node left or the cluster split, and had not come back when the others reported that."""
-    failure_span = link.span[0], link.time_us or 0
+    failure_span = link.span[0], link.time_us or START_OF_TIME
     splits = facts_during(data, (failure_span[0], failure_span[1] + CLOCK_SKEW), FactKind.SPLIT)
     if any(not is_after(split, link.span[1]) for split in splits):
         return True

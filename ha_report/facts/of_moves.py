@@ -5,7 +5,7 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.facts.model import Fact, FactKind, sorted_with_ids
 from ha_report.facts.of_outages import outages, run_end_us
@@ -63,7 +63,7 @@ def _move_or_restart_fact(
     ):
         return None
     fact = fact._replace(follows=gap and gap.id)
-    gap_span = run_end_us(before), after.fact.begin.earliest_us or 0
+    gap_span = run_end_us(before), after.fact.begin.earliest_us or START_OF_TIME
     is_fully_logged = after.fact.how == "started" and (
         is_clone or not may_have_run_until(data, after.first.resource, *gap_span)
     )

@@ -6,7 +6,7 @@ from itertools import accumulate, pairwise
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
-from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDING
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
@@ -140,7 +140,7 @@ def _split_at_killed_starts(data: ClusterData, name: str, fact: Fact) -> Iterato
     """Yield an outage in parts if the service ran in between, but was killed before the cluster saw it run."""
     starts = killed_starts(data, name)
     if fact.kind is FactKind.DOWN:
-        for start, requested_us, killed_us in starts.overlapping(fact.time_us or 0, fact.span[1]):
+        for start, requested_us, killed_us in starts.overlapping(fact.time_us or START_OF_TIME, fact.span[1]):
             yield fact._replace(end=within(requested_us, killed_us))
             failure = last_failure(data, start.resource, start.node, start.begin_us)
             fact = fact._replace(begin=at(killed_us), node=start.node, sources=distinct_sources(start.source))
@@ -238,7 +238,7 @@ def _with_cause(data: ClusterData, fact: Fact, run: BoundedRun) -> Fact:
         return fact._replace(how=PeriodCause.FAILURE.value)
     if ended_by.cause == PeriodCause.LOST_NODE:
         return fact._replace(follows=id_of_absence(data, node, ended_by.begin_us))
-    time_us = ended_by.begin_us or 0
+    time_us = ended_by.begin_us or START_OF_TIME
     quorum_losses = [
         loss
         for loss in _quorum_losses(data).overlapping((fact.span[0] or time_us) - ROUNDING, time_us)
@@ -306,7 +306,9 @@ def _unplanned_absences(data: ClusterData) -> TimeIndex[Fact]:
         for fact in all_absence_facts(data)
         if fact.how not in (Onset.REQUEST.value, Onset.LEFT.value, Onset.UNKNOWN.value)
     )
-    return TimeIndex(unplanned, lambda fact: (fact.begin.earliest_us or fact.time_us or 0, fact.time_us or 0))
+    return TimeIndex(
+        unplanned, lambda fact: (fact.begin.earliest_us or fact.time_us or START_OF_TIME, fact.time_us or START_OF_TIME)
+    )
 
 
 def unpromoted_facts(data: ClusterData) -> list[Fact]:
@@ -340,7 +342,7 @@ def _is_gap_before(data: ClusterData, run: BoundedRun, demoted_us: int | None) -
     promoted_us = run.fact.time_us
     if not demoted_us or promoted_us is None:
         return False
-    if run.fact.how != "started" and (run.fact.begin.earliest_us or 0) <= demoted_us:
+    if run.fact.how != "started" and (run.fact.begin.earliest_us or START_OF_TIME) <= demoted_us:
         return False
     return demoted_us <= promoted_us and is_observed(data, run.first.resource, demoted_us, promoted_us)
 

@@ -7,7 +7,7 @@ and kernel/hung_task.c of Linux.
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import TimeIndex, distinct_events, events_of, logged_by, time_or_end
+from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, distinct_events, events_of, logged_by, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.departures import Departure
@@ -85,7 +85,7 @@ def _overlaps(run: list[Fact], stall: Fact) -> bool:
 
 
 def _reported_us(stall: Fact) -> int:
-    return (stall.end and stall.end.earliest_us) or 0
+    return (stall.end and stall.end.earliest_us) or START_OF_TIME
 
 
 @per_cluster

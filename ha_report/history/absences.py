@@ -5,7 +5,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, logged_about, logged_by
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_about, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.boots import boots_by_node
@@ -334,7 +334,7 @@ def _last_seen_online_us(data: ClusterData, absence: Absence, online: NodePeriod
         return None
     if not first.is_exact:  # a status shows a dead node as online until its loss is noticed
         seen_us = last_of(seen_us - MEMBERSHIP_COMPLETE, online.begin_us)
-    quorum = logged_by(data, absence.node, online.begin_us or 0, seen_us, "quorum")
+    quorum = logged_by(data, absence.node, online.begin_us or START_OF_TIME, seen_us, "quorum")
     may_be_cut_off = quorum and quorum[-1].value in ("lost", "non-primary")
     if may_be_cut_off and absence.onset in (Onset.UNKNOWN, Onset.ABRUPT):
         seen_us = last_of(quorum[-1].time_us - LONGEST_TOKEN, online.begin_us)

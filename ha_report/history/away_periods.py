@@ -6,7 +6,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, events_of
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_of
 from ha_report.cluster.grouping import Row
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.partitions import Partition, partitions
@@ -49,7 +49,7 @@ def _is_member(data: ClusterData, period: NodePeriod) -> bool:
     """Say whether a node was a member.  In a split with equal sides, the nodes of both sides count as members."""
     if period.state != Membership.CUT_OFF:
         return period.state == Membership.ONLINE
-    splits = _partition_index(data).overlapping(period.begin_us or 0, period.end_us or END_OF_TIME)
+    splits = _partition_index(data).overlapping(period.begin_us or START_OF_TIME, period.end_us or END_OF_TIME)
     return not any(period.node in _absent_nodes(partition) for partition in splits)
 
 

@@ -5,7 +5,7 @@ from typing import NamedTuple
 from ha_report.cluster.changes.model import ADDED
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import FALSE, is_user_service
-from ha_report.cluster.event_lookups import cluster_events, events_of, timed_events_of
+from ha_report.cluster.event_lookups import START_OF_TIME, cluster_events, events_of, timed_events_of
 from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
 from ha_report.cluster.time_tolerances import LOGGING_AFTER_STOP, MESSAGE_TO_TRANSITION_END
 from ha_report.history.last_state import has_outage
@@ -43,7 +43,7 @@ def cluster_has_worked(data: ClusterData) -> bool:
     """Say whether the files show the cluster at work: a start, a status in which nothing is down, or minutes of routine."""
     last = _last_recoveries(data)
     first_us = next((event.time_us for event in cluster_events(data)), None)
-    return None in last.times_us or last.healthy_us > (first_us or 0)
+    return None in last.times_us or last.healthy_us > (first_us or START_OF_TIME)
 
 
 def cluster_recovered_after_finding(data: ClusterData, finding: Finding) -> bool:

@@ -3,7 +3,7 @@
 from enum import Enum
 from typing import NamedTuple, TypeGuard
 
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import Source
 
 ANY_NODE = ""  # stands for the nodes of a status that names none
@@ -117,7 +117,7 @@ class NodePeriod(NamedTuple):
 
 def begin_order(period: ResourcePeriod | NodePeriod) -> int:
     """Return the sort key for periods: one without a time counts as the oldest."""
-    return period.begin_us or 0
+    return period.begin_us or START_OF_TIME
 
 
 class Span(NamedTuple):

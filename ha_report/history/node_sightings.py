@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
+    START_OF_TIME,
     between,
     events_of,
     logged_about,
@@ -101,7 +102,9 @@ def node_sightings(data: ClusterData, times: LogTimes) -> list[Sighting]:
 
 
 def _sighting_from(event: Event, node: str, state: Membership, basis: int, time_us: int | None) -> Sighting:
-    return Sighting(order_us=time_us or 0, basis=basis, time_us=time_us, node=node, state=state, source=event)
+    return Sighting(
+        order_us=time_us or START_OF_TIME, basis=basis, time_us=time_us, node=node, state=state, source=event
+    )
 
 
 def _from_own_logs(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:

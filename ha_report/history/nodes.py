@@ -10,7 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import SCHEDULER_INPUT, Source
 from ha_report.cluster.time_tolerances import LOGGING_AFTER_STOP, ROUNDING, STATUS_AGE
 from ha_report.history.log_times import LogTimes
-from ha_report.history.model import AWAY_STATES, Membership, NodePeriod
+from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, begin_order
 from ha_report.history.node_sightings import (
     IN_STATUS,
     JOINED,
@@ -103,7 +103,8 @@ def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
     """Return the state after a sighting; a node that was lost is online again only if it is seen to be back."""
     if before.state is sighting.state:
         return sighting.state
-    old, new, age_us = before.state, sighting.state, sighting.order_us - (before.begin_us or 0)
+    old, new = before.state, sighting.state
+    age_us = sighting.order_us - begin_order(before)  # an undated state is older than any tolerance
     if sighting.basis == IN_STATUS:
         # The scheduler counts a node as online before crm_mon does.
         is_joining = (

@@ -12,6 +12,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
+    START_OF_TIME,
     TimeIndex,
     between,
     events_about,
@@ -231,7 +232,7 @@ def _nodes_with_log_gaps(data: ClusterData) -> list[str]:
     """Return the nodes that the logs do not cover all the time."""
     begin_us, end_us = data.window_us
     end_us = max([end_us or END_OF_TIME, *(status.order_us for status in statuses(data)[-1:])])
-    return [node for node in cluster_nodes(data) if _log_gaps(data, node).touches(begin_us or 0, end_us)]
+    return [node for node in cluster_nodes(data) if _log_gaps(data, node).touches(begin_us or START_OF_TIME, end_us)]
 
 
 @per_cluster
@@ -244,19 +245,27 @@ def _full_nodes(data: ClusterData) -> list[str]:
 def _log_gaps(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
     """Return the times in which no log would show a start on a node."""
     if node in remote_nodes(data):  # any node can hold its connection
-        hosts = (span for host in _full_nodes(data) for span in _log_gaps(data, host).overlapping(0, END_OF_TIME))
+        hosts = (
+            span for host in _full_nodes(data) for span in _log_gaps(data, host).overlapping(START_OF_TIME, END_OF_TIME)
+        )
         return TimeIndex(merge_spans(hosts), lambda span: span)
-    away = _absence_spans(data, node).overlapping(0, END_OF_TIME)
+    away = _absence_spans(data, node).overlapping(START_OF_TIME, END_OF_TIME)
     observed = merge_spans(
-        [(0, 0), *_logged_spans(data, node), *_spans_with_logged_dc(data), *away, (END_OF_TIME, END_OF_TIME)]
+        [
+            (START_OF_TIME, START_OF_TIME),
+            *_logged_spans(data, node),
+            *_spans_with_logged_dc(data),
+            *away,
+            (END_OF_TIME, END_OF_TIME),
+        ]
     )
     cut_off = (
-        (absence.noticed_us or 0, (absence.end and absence.end.latest_us) or END_OF_TIME)
+        (absence.noticed_us or START_OF_TIME, (absence.end and absence.end.latest_us) or END_OF_TIME)
         for absence in absences_of(data, node)
         if is_view_of_minority(data, absence)
     )
     gaps = [*((before[1], after[0]) for before, after in pairwise(observed)), *cut_off]
-    splits = _cut_off_without_log(data, node).overlapping(0, END_OF_TIME)
+    splits = _cut_off_without_log(data, node).overlapping(START_OF_TIME, END_OF_TIME)
     # In a split with equal sides, the node is cut off but not absent.
     gaps += (span for span in splits if not _absence_spans(data, node).touches(span[0], span[0]))
     return TimeIndex(merge_spans(gaps), lambda span: span)

@@ -21,7 +21,7 @@ from ha_report.cluster.changes.model import (
 from ha_report.cluster.changes.tickets_and_dates import rule_date_changes, ticket_changes
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
 from ha_report.cluster.time_tolerances import (
     COMMAND_CHANGES_CIB,
@@ -79,13 +79,13 @@ def _input_begin_us(data: ClusterData) -> int:
 
 
 def _end_of_set_up_us(data: ClusterData, first_resources_us: int | None) -> int:
-    """Return when the first service of a new cluster started; 0 if the cluster is older than the files."""
+    """Return when the first service of a new cluster started; `START_OF_TIME` if the cluster is older than the files."""
     if first_resources_us is None:
-        return end_of_set_up(data) or 0
+        return end_of_set_up(data) or START_OF_TIME
     first = next((interval for interval in all_run_intervals(data) if is_user_service(data, interval.resource)), None)
     if first is None:
         return first_resources_us
-    return first.begin_us if first.begin_us >= first_resources_us - SECOND else 0
+    return first.begin_us if first.begin_us >= first_resources_us - SECOND else START_OF_TIME
 
 
 def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:

@@ -10,7 +10,15 @@ from math import inf
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, time_or_end, timed_between, written_by
+from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
+    START_OF_TIME,
+    between,
+    events_of,
+    time_or_end,
+    timed_between,
+    written_by,
+)
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.model.node_system import ListedBoot, SystemFacts
@@ -36,7 +44,7 @@ class Boot(NamedTuple):
     previous_us: int = 0  # time of the previous boot; 0 if the files do not show it
     last_us: int | None = None  # time of the last line before the boot
     tail: tuple[Evidence, ...] = ()  # the lines that precede the boot in the same log
-    until_us: int = 0  # until when the machine is known to have stayed up
+    until_us: int = START_OF_TIME  # until when the machine is known to have stayed up
 
 
 @per_cluster
@@ -79,7 +87,7 @@ def _node_boots(data: ClusterData, node: str) -> list[Boot]:
             last_us=boot.last_us or last_of(*(report.last_us for report in reports)),
         )
         if boots:
-            boots[-1] = boots[-1]._replace(until_us=boot.last_us or 0)
+            boots[-1] = boots[-1]._replace(until_us=boot.last_us or START_OF_TIME)
         boots.append(boot._replace(until_us=_last_seen_up_us(data, node)))
     return boots
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, configured_resources, machine_facts
-from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, events_of, logged_by, timed_between
+from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, START_OF_TIME, events_of, logged_by, timed_between
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.unit_setup import unit_name
@@ -57,7 +57,7 @@ def unit_exits_found_by_monitors(data: ClusterData, results: Iterable[Event]) ->
             continue
         is_found_stopped = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms != 0
         if is_found_stopped and previous and previous.rc == OcfRc.OK and previous.operation in ("start", "monitor"):
-            unit, good_us = unit_name(agent_of(data, result.base_resource)), previous.time_us or 0
+            unit, good_us = unit_name(agent_of(data, result.base_resource)), previous.time_us or START_OF_TIME
             since_us = good_us
             if previous.operation == "start":
                 since_us -= UNIT_REPORTED

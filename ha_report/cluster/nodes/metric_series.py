@@ -5,6 +5,7 @@ from functools import cache
 
 from ha_report.cluster.canonical_names import aliases_among
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.metrics import Metric
 
@@ -31,7 +32,7 @@ def _series(data: ClusterData, node: str, reach_us: int, window: Window) -> list
         for file, owner in _nodes_of_files(data).items()
         if owner in (node, None)
         and data.metric_files[file].reach_us == reach_us
-        and data.metric_files[file].period.meets(window.begin_us or 0, window.end_us or 0)
+        and data.metric_files[file].period.meets(window.begin_us or START_OF_TIME, window.end_us or END_OF_TIME)
     )
     samples = _in_order(sample for file in files for sample in _samples(data, file, window) if sample.node == node)
     return list(grouped(samples, lambda sample: (sample.measure, sample.device)).values())

@@ -7,7 +7,7 @@ from bisect import bisect_right
 from collections import defaultdict
 
 from ha_report.cluster.cluster_data import Readings
-from ha_report.cluster.event_lookups import any_between
+from ha_report.cluster.event_lookups import START_OF_TIME, any_between
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.time_tolerances import ONE_MOMENT, ROUNDING
 
@@ -55,7 +55,7 @@ def _remote_nodes(readings: Readings, requests: list[Event]) -> list[str]:
 
 def _remote_of(result: Event, remotes: list[str], request_times: _Times, result_times: _Times) -> str | None:
     """Return the remote node that ran an action: one with a result at that time, or else the one asked last."""
-    action, time_us = _action(result), result.time_us or 0
+    action, time_us = _action(result), result.time_us or START_OF_TIME  # undated lines match only each other
     nodes = (result.node, *remotes)
     nodes_with_result = [
         node for node in nodes if any_between(result_times[action, node], time_us - ROUNDING, time_us + ROUNDING)
@@ -76,7 +76,7 @@ def _action(event: Event) -> _Action:
 def _times_by_action_and_node(events: list[Event]) -> _Times:
     times: _Times = defaultdict(list)
     for event in events:
-        times[_action(event), event.node].append(event.time_us or 0)
+        times[_action(event), event.node].append(event.time_us or START_OF_TIME)
     return times
 
 

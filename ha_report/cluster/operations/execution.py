@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.cluster.event_lookups import END_OF_TIME, any_between, time_or_end
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, any_between, time_or_end
 from ha_report.cluster.model.core import COMPLETE, TIMED_OUT, Event, OcfRc, OperationRecord, base_name
 from ha_report.cluster.time_tolerances import (
     LOG_LAG,
@@ -38,7 +38,7 @@ _SORT_KEY = attrgetter("sort_key")
 
 def record_rank(record: OperationRecord) -> tuple[int, int, bool, int]:
     """Return a sort key: the most reliable reporter first, then the earliest; within a second, times with a fraction first."""
-    time_us = record.time_us or 0
+    time_us = record.time_us or START_OF_TIME
     return REPORTER_RANK[record.reported_by], time_us // SECOND, time_us % SECOND == 0, time_us
 
 

@@ -26,6 +26,7 @@ from ha_report.cluster.operations.agent_log import begin_of_run
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.operations.repeats import is_repeat
 from ha_report.cluster.operations.reported_failures import has_result, inferred_failed_operations
+from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import (
     OUTPUT_AFTER_RESULT,
     OUTPUT_BEFORE_RESULT,
@@ -165,7 +166,7 @@ def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
 
 def _is_logged_by_agent_after(event: Event, time_us: int) -> bool:
     end_us = time_us if time_us % SECOND else time_us + SECOND - 1
-    return event.kind in ("agent-error", "agent-warning") and (event.time_us or 0) > end_us
+    return event.kind in ("agent-error", "agent-warning") and is_after(event, end_us)
 
 
 def _pasted_agent_lines(data: ClusterData, failure: Failure) -> tuple[Event, ...]:

@@ -7,7 +7,7 @@ from itertools import groupby
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.config.service_names import matches_program_name, service_names
-from ha_report.cluster.event_lookups import between, events_of
+from ha_report.cluster.event_lookups import START_OF_TIME, between, events_of
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.unit_setup import optional_commands
 from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
@@ -248,7 +248,7 @@ def _agent_messages(events: Iterable[Event]) -> list[ProgramMessage]:
         level = level_of(text)
         if event.kind == "agent-output" and level is LogLevel.NONE and not is_complaint(words):
             level = LogLevel.LOW
-        time_us = (event.time_us or 0) // SECOND * SECOND
+        time_us = (event.time_us or START_OF_TIME) // SECOND * SECOND
         messages.append(
             ProgramMessage(
                 Source(event.file, event.line), words, level, MessageOrigin.AGENT, time_us=time_us, text=event.text
@@ -278,7 +278,9 @@ def _lines_above(data: ClusterData, trouble: Trouble) -> Iterator[ProgramMessage
         is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S)
         if is_near and (fields.program is None or matches_program_name(fields.program.lower(), trouble.speakers)):
             origin = MessageOrigin.SERVICE if fields.program else MessageOrigin.PASTE
-            message = _program_message(line, fields.message, origin, fields.program or "", trouble.time_us or 0)
+            message = _program_message(
+                line, fields.message, origin, fields.program or "", trouble.time_us or START_OF_TIME
+            )
             # Some daemons write no level to the system log.
             if message.level is LogLevel.NONE and is_complaint(message.words):
                 message = message._replace(level=LogLevel.ERROR)
@@ -297,7 +299,7 @@ def _collected_errors(data: ClusterData, trouble: Trouble, logged: list[ProgramM
         ):
             continue  # the passage has it, unless it is routine or of another attempt
         text = fields.message if is_from_journal else line.text
-        error = _program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or 0)
+        error = _program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or START_OF_TIME)
         messages.append((error._replace(logged=message), text))
     error_sources = {line.source for line, text in messages if clarity(text) >= Clarity.TROUBLE}
     yield from (line for line in _merge_multiline(messages) if line.source in error_sources)

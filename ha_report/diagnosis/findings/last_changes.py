@@ -10,7 +10,7 @@ from ha_report.cluster.changes.net_changes import net_changes
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import members_in, parents_of
 from ha_report.cluster.config.service_names import matches_program_name
-from ha_report.cluster.event_lookups import END_OF_TIME, quotes
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name, has_name
 from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
@@ -74,7 +74,7 @@ def _period(data: ClusterData, finding: Finding) -> tuple[int, int]:
     resource = base_name(finding.resource)
     if finding.claim.topic is Topic.FAULT:
         end_us = onset_of(data, resource, end_us)
-    return last_good_start(data, resource, None, end_us) or 0, end_us
+    return last_good_start(data, resource, None, end_us) or START_OF_TIME, end_us
 
 
 def _changes_between(changes: Sequence[Change], begin_us: int, end_us: int) -> list[Change]:

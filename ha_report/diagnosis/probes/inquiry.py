@@ -7,7 +7,7 @@ from typing import NamedTuple, TypeVar
 
 from ha_report.cluster.changes.earlier_settings import resource_at
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.event_lookups import START_OF_TIME, quotes
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import PathStatus
@@ -137,8 +137,8 @@ class Inquiry(NamedTuple):
 
     @property
     def last_good_start_us(self) -> int:
-        """When the resource last started successfully on this node; 0 if it never did."""
-        return last_good_start(self.data, self.resource, self.node, self.trouble.time_us) or 0
+        """When the resource last started successfully on this node; `START_OF_TIME` if it never did."""
+        return last_good_start(self.data, self.resource, self.node, self.trouble.time_us) or START_OF_TIME
 
     def is_unchanged(self, status: PathStatus) -> bool:
         """Say whether a path is unchanged since the resource's last successful start."""

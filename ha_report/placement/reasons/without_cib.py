@@ -12,7 +12,7 @@ from ha_report.cluster.config.constraint_graph import (
     name_and_parent_names,
 )
 from ha_report.cluster.config.lookups import TRUE, known_nodes, properties_of, property_source
-from ha_report.cluster.event_lookups import distinct_events, events_of
+from ha_report.cluster.event_lookups import START_OF_TIME, distinct_events, events_of
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import Evidence, FailCount, NodeState, Source, base_name
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
@@ -92,7 +92,8 @@ def _rule_input(data: ClusterData, node: str) -> RuleInput:
     if any(entry.name == node and "guest" in entry.roles for entry in data.nodes):
         kind = "container"
     built_in = {"#uname": node, "#kind": kind, "#is_dc": str(node == data.cluster.dc).lower()}
-    return RuleInput(instant(data.window_us[1] or 0), built_in | data.attributes.get(node, {}))
+    # The time is never read: `_rule_of` keeps no date expression.
+    return RuleInput(instant(START_OF_TIME), built_in | data.attributes.get(node, {}))
 
 
 def _applies_to_node(data: ClusterData, constraint: Constraint, node: str) -> bool:

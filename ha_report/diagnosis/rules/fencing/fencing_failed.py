@@ -147,7 +147,9 @@ def _failure_fact(data: ClusterData, fencing: Fencing) -> Fact | None:
             agents.add(agent_type(agent_of(data, answer.value)))
         agents.discard(None)
         if agents and agents.isdisjoint(_AGENTS_EXPECTED_TO_FAIL):
-            tried = facts_during(data, (answer.time_us or 0, answer.time_us or 0), FactKind.DEVICE_TRIED)
+            if answer.time_us is None:
+                return None
+            tried = facts_during(data, (answer.time_us, answer.time_us), FactKind.DEVICE_TRIED)
             return next((fact for fact in tried if fact.node == fencing.node and fact.how == "failed"), None)
     return None
 

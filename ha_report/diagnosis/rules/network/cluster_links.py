@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
+    START_OF_TIME,
     distinct_events,
     events_of,
     logged_during,
@@ -117,7 +118,7 @@ def _interface_down_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes whose corosync last reported its own interface as down, unless a node was lost."""
     last = {event.writer: event for event in events_of(data, "link-state") if "network interface" in event.text}
     for node, event in last.items():
-        time_us = event.time_us or 0
+        time_us = event.time_us or START_OF_TIME
         if event.value == "down" and not episodes_during(data, (time_us, END_OF_TIME)):
             yield Finding(
                 severity="warning",

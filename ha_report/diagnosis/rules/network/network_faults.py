@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service, property_source, stack_facts
-from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.event_lookups import START_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.nodes.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
@@ -187,7 +187,7 @@ def _zero_ping_status_finding(data: ClusterData, name: str, losses: list[Fact], 
 
 
 def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
-    node, time_us = loss.node, loss.time_us or 0
+    node, time_us = loss.node, loss.time_us or START_OF_TIME
     back_us = loss.end.latest_us if loss.end else None
     links, outages = links_of_node(data, node, time_us), outages_after_network_loss(data, node, time_us)
     reports = [event for event in links_lost(data, time_us) if node in (event.writer, event.node)]

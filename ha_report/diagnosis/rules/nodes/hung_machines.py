@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.event_lookups import START_OF_TIME, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.boots import has_booted_since
 from ha_report.cluster.operations.folded_failures import result_lines
@@ -175,8 +175,9 @@ def _kernel_bug_finding(data: ClusterData, event: Event) -> Finding:
     else:
         title = Phrase("The kernel on {node} hit a bug", node=node)
     fenced = []
-    if frame and frame.module.startswith(_CLUSTER_MODULES):  # a shared file system replays a journal after a fencing
-        fenced = facts_during(data, (0, event.time_us or 0), FactKind.FENCED)[-1:]
+    # A shared file system replays a journal after a fencing.
+    if frame and frame.module.startswith(_CLUSTER_MODULES) and event.time_us is not None:
+        fenced = facts_during(data, (START_OF_TIME, event.time_us), FactKind.FENCED)[-1:]
     impact = Phrase(
         "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
     )
