@@ -13,6 +13,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.last_state import resource_location
 from ha_report.history.periods import history_of
+from ha_report.history.time_bounds import is_later, last_of
 from ha_report.knowledge.base import symptoms
 from ha_report.results.finding import Finding
 
@@ -46,7 +47,7 @@ def is_needless_change(data: ClusterData, finding: Finding, step: str) -> bool:
     # More time or more attempts still help a device that works now and then.
     if not _PATIENCE.search(name) and any(_has_fenced_since(data, resource, fact) for fact in facts):
         return True
-    then = parameters_at(data, resource, max((fact.span[0] for fact in facts), default=None))
+    then = parameters_at(data, resource, last_of(*(fact.begin.earliest_us or fact.time_us for fact in facts)))
     now = parameters_of(data, resource)
     if then is None or now is None or not resource_location(data, resource).runs:
         return False
@@ -63,7 +64,10 @@ def _was_refused(finding: Finding) -> bool:
 
 def _has_fenced_since(data: ClusterData, device: str, fact: Fact) -> bool:
     """Say whether a device has fenced the node that it had failed to fence."""
-    return fact.kind is FactKind.FENCING_FAILED and _last_successes(data).get((device, fact.node), 0) > fact.span[0]
+    failed_us = fact.begin.earliest_us or fact.time_us
+    if fact.kind is not FactKind.FENCING_FAILED or failed_us is None:
+        return False
+    return is_later(_last_successes(data).get((device, fact.node)), failed_us)
 
 
 @per_cluster

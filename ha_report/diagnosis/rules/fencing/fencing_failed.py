@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, fencing_option
-from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.event_lookups import START_OF_TIME, events_of, quotes
 from ha_report.cluster.nodes.fence_devices import agent_or_device_of, device_has_worked
 from ha_report.cluster.nodes.fencing import Fencing, fencings
 from ha_report.cluster.operations.folded_failures import failures, result_lines
@@ -147,9 +147,8 @@ def _failure_fact(data: ClusterData, fencing: Fencing) -> Fact | None:
             agents.add(agent_type(agent_of(data, answer.value)))
         agents.discard(None)
         if agents and agents.isdisjoint(_AGENTS_EXPECTED_TO_FAIL):
-            if answer.time_us is None:
-                return None
-            tried = facts_during(data, (answer.time_us, answer.time_us), FactKind.DEVICE_TRIED)
+            time_us = answer.time_us or START_OF_TIME  # only undated attempts reach back that far
+            tried = facts_during(data, (time_us, time_us), FactKind.DEVICE_TRIED)
             return next((fact for fact in tried if fact.node == fencing.node and fact.how == "failed"), None)
     return None
 
