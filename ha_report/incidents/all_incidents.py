@@ -6,8 +6,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROMPT_START, QUICK_RECOVERY, SETTLED
-from ha_report.facts.all_facts import fact_with_id, facts_following
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, FAILURES_APART, PROMPT_START, QUICK_RECOVERY, SETTLED
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following
 from ha_report.facts.effects import FENCING_RESULTS, INTENDED_DOWNTIME, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
@@ -90,7 +90,12 @@ def _groups(data: ClusterData) -> list[list[TroublePiece]]:
     pieces = [*trouble_pieces(data), *(outage_piece(data, outage) for outage in service_outages(data))]
     pieces.sort(key=lambda piece: piece.begin_us)
     positions = range(len(pieces))
-    links = [*_links_by_fact(pieces), *_links_by_record(data, pieces), *_links_by_time(data, pieces)]
+    links = [
+        *_links_by_fact(pieces),
+        *_links_by_retry(data, pieces),
+        *_links_by_record(data, pieces),
+        *_links_by_time(data, pieces),
+    ]
     groups = grouped(positions, representatives(positions, links).get).values()
     firsts = representatives(positions, [*links, *_links_by_rebalancing(data, pieces, groups)])
     return [[pieces[position] for position in group] for group in grouped(positions, firsts.get).values()]
@@ -152,6 +157,20 @@ def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
                 yield holders.setdefault(fact.follows, position), position
             elif fact.follows is None and (decision := decision_to_strand(data, fact)) and decision.aborts:
                 yield holders.setdefault(decision.aborts[0], position), position
+
+
+def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
+    """Link a failed start to the one before it, unless the resource was seen running in between."""
+    latest: dict[str | None, int] = {}
+    for position, piece in enumerate(pieces):
+        if piece.trouble is None or piece.trouble.detail != "start":
+            continue
+        resource = piece.trouble.resource
+        before, latest[resource] = latest.get(resource), position
+        if before is not None and 0 <= piece.begin_us - pieces[before].end_us <= FAILURES_APART:
+            runs = facts_during(data, (pieces[before].end_us, piece.begin_us), FactKind.RAN)
+            if all(run.resource != resource for run in runs):
+                yield before, position
 
 
 def _links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:

@@ -55,7 +55,7 @@ def test_a_sentence_with_no_fact_or_an_unknown_one_is_caught(read):
 
 def test_one_length_does_not_stand_for_several_interruptions(read):
     data = read(start(0), stop(100), start(109), stop(200), start(204))
-    assert "Was down: web, twice, the longest for 9 s around 10:01:40" in state_lines(data)
+    assert "Was down: web, twice, for 13 s in all, longest around 10:01:40" in state_lines(data)
 
 
 def test_a_member_that_is_unclean_is_to_be_fenced_and_not_lost(read):

@@ -19,6 +19,7 @@ from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.wording.statements import (
     Statement,
+    describe_facts,
     describe_recurrence,
 )
 from ha_report.wording.times import TimeFormatter, for_how_long, time_formatter, when_phrase
@@ -54,7 +55,8 @@ def _impact_statements(data: ClusterData, finding: Finding, causes: Sequence[Fac
     clock = time_formatter(data)
     yield from (describe_recurrence(group, clock) for group in _recurring_groups(causes))
     incident = next(reversed(incidents_about(data, finding)), None) or _planned_work_by_fact(data).get(causes[-1].id)
-    if incident is None:
+    if incident is None or all(fact.kind is FactKind.HELD for fact in causes):  # a state, and no part of an account
+        yield from describe_facts(data, (fact for fact in with_effects(data, causes) if fact.lasts), clock)
         return
     effects = set(ids_of(with_effects(data, causes)))
     resources = {fact.resource for fact in causes if fact.resource}

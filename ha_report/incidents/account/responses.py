@@ -97,7 +97,7 @@ def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, m
         return parts
     if len(names) > _MAX_NAMED_PARTS:
         return [arrival._replace(resource=outage.service)]
-    return [arrival._replace(resource=Phrase("{what} ({why})", what=outage.service, why=listed(service.resources)))]
+    return [arrival._replace(resource=Phrase("{what} ({why})", what=outage.service, why=listed(names)))]
 
 
 def _brief(arrival: Fact, former_node: str | None) -> str:
