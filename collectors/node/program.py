@@ -23,6 +23,7 @@ SCRIPTS = (
     "logs.sh",
     "journal.sh",
     "read_only.sh",
+    "earlier_lines.sh",
     "service_logs.sh",
     "resources.sh",
     "paths.sh",

@@ -91,10 +91,13 @@ last_usual_lines() {
 newest_matching_logs() { newest_logs $1; }
 
 newest_logs() {
-    local last_path
+    local last_path eventful
     # shellcheck disable=SC2012  # names of logs
     ls -dt -- "$@" 2>/dev/null | head -n 3 | while IFS= read -r last_path; do
-        if [ -f "$last_path" ] && [ -r "$last_path" ]; then show_file "$last_path" tail -n 200; fi
+        if [ -f "$last_path" ] && [ -r "$last_path" ]; then
+            earlier_lines "$last_path" "${eventful=$(eventful_regex)}"
+            show_file "$last_path" tail -n 200
+        fi
     done
 }
 

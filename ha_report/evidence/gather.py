@@ -16,6 +16,7 @@ from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.evidence.clues import passage_clues, unusual_clues
 from ha_report.evidence.differs import differences_for
 from ha_report.evidence.done import done_before, is_activity
+from ha_report.evidence.peers import peer_clues
 from ha_report.evidence.said import said_in, since_known_well, undated_log_ends
 from ha_report.evidence.unusual import messages_before, unusual_among
 from ha_report.evidence.used_things import used_things
@@ -78,7 +79,7 @@ class LazyEvidence:
         evidence = TroubleEvidence(
             time=instant(trouble.time_us),
             has_logs=any(_covers(entry, trouble.time_us) for entry in data.inputs),
-            said=said,
+            said=said + peer_clues(data, trouble, len(said)),
             unusual=unusual_clues(
                 unusual_among(data, trouble, period, used, others), names_nodes=trouble.kind is TroubleKind.SPLIT
             ),

@@ -71,6 +71,7 @@ class Claim(NamedTuple):
     facts: tuple[str, ...] = ()  # ids of the facts that it explains; its title states the first
     still_reported_by: str | None = None  # the daemon that repeats the error until the files end
     lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
+    is_live_warning: bool = False  # a running service still repeats an error at the end of the files
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     caused_by: int | None = None  # the index of the finding that it names as its cause
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain

@@ -42,10 +42,11 @@ class Urgency(IntEnum):
     ERROR_LASTS = 0
     NODE_OR_QUORUM_IS_LOST = 1
     EXPLAINS_OUTAGE = 2
-    ERROR_IS_OVER = 3
-    EXPLAINS_WHAT_IS_DOWN = 4
-    NONE = 5
-    OUTDATED = 6
+    SERVICE_COMPLAINS = 3
+    ERROR_IS_OVER = 4
+    EXPLAINS_WHAT_IS_DOWN = 5
+    NONE = 6
+    OUTDATED = 7
 
 
 class OutageRelevance(IntEnum):
@@ -138,6 +139,8 @@ def _explains_outage(data: ClusterData, finding: Finding) -> bool:
 def _urgency(data: ClusterData, finding: Finding, rule: Rule, outage: OutageRelevance, *, is_old: bool) -> Urgency:
     claim, is_warning = finding.claim, finding.severity == "warning"
     explains_outage = _explains_outage(data, finding)
+    if claim.is_live_warning:
+        return Urgency.SERVICE_COMPLAINS
     if is_old and not explains_outage:
         return Urgency.OUTDATED
     if finding.severity == "error":
