@@ -230,10 +230,16 @@ def _pattern_secrets(
             continue
         tried_until[row] = match.end()
         for group in row.pattern.groupindex:
-            span = match.span(group)
-            for first, last in row.narrow(text, *span) if row.narrow else (span,):
+            for first, last in _spans_in_group(row, text, *match.span(group)):
                 if last > first and text[first:last].strip(b"*"):
                     yield Secret(first, last, row.name, row.masks_everywhere, begin)
+
+
+def _spans_in_group(row: SecretPattern, text: bytes, begin: int, end: int) -> Iterable[tuple[int, int]]:
+    if row.decode:
+        plain, spans = row.decode(text, begin, end)
+        return [(spans[secret.begin][0], spans[secret.end - 1][1]) for secret in SecretFinder().find(plain)]
+    return row.narrow(text, begin, end) if row.narrow else [(begin, end)]
 
 
 def embedded_secrets(name: str, value: bytes) -> Iterator[bytes]:

@@ -5,20 +5,16 @@
 An argument with a blank, a quote or a control character is written in hex, as is a PROCTITLE with arguments.
 """
 
-from collections.abc import Iterator
-
-from collectors.redaction.patterns.model import SecretPattern
+from collectors.redaction.patterns.model import DecodedText, SecretPattern
 from ha_report.files.safe_regex import lazy_compile
 
 _ARGUMENT = lazy_compile(rb'=(?:"(?P<quoted>[^"]*)"|(?P<hex>(?:[0-9A-F]{2}){2,})(?!\S)|(?P<bare>\S+))')
 
 
-def _secret_spans(text: bytes, begin: int, end: int) -> Iterator[tuple[int, int]]:
-    """Rebuild the command line, and yield the places of its secrets in the record."""
-    from collectors.redaction.detect import SecretFinder  # noqa: PLC0415 - it imports the patterns
-
+def _command_line(text: bytes, begin: int, end: int) -> DecodedText:
+    """Rebuild the command line of a record."""
     command = bytearray()
-    spans: list[tuple[int, int]] = []  # in the record, for each byte of the command
+    spans: list[tuple[int, int]] = []
     for argument in _ARGUMENT.finditer(text, begin, end):
         first, last = argument.span(argument.lastindex or 0)
         word, width = text[first:last], 1
@@ -31,11 +27,10 @@ def _secret_spans(text: bytes, begin: int, end: int) -> Iterator[tuple[int, int]
         command += word + b" "
         spans += [*((offset, offset + width) for offset in range(first, last, width)), (last, last)]
     # A record within a record would lead back here.
-    for secret in SecretFinder().find(bytes(command).replace(b"a0=", b"a0_").replace(b"title=", b"title_")):
-        yield spans[secret.begin][0], spans[secret.end - 1][1]
+    return DecodedText(bytes(command).replace(b"a0=", b"a0_").replace(b"title=", b"title_"), spans)
 
 
 AUDITED_COMMANDS = (
-    SecretPattern("password", (b"argc=",), rb"argc=\d{1,6} (?P<a>a0=[^\n]{1,8192})", 'EXECVE argc=3 a0="redis-cli" a1="-a" a2="«Kx7.pQ2»"', narrow=_secret_spans),
-    SecretPattern("password", (b"proctitle=",), rb"proctitle(?P<a>=[0-9A-F]{4,8192})", "proctitle=72656469732D636C69002D6100«4B78372E705132»", narrow=_secret_spans),
+    SecretPattern("password", (b"argc=",), rb"argc=\d{1,6} (?P<a>a0=[^\n]{1,8192})", 'EXECVE argc=3 a0="redis-cli" a1="-a" a2="«Kx7.pQ2»"', decode=_command_line),
+    SecretPattern("password", (b"proctitle=",), rb"proctitle(?P<a>=[0-9A-F]{4,8192})", "proctitle=72656469732D636C69002D6100«4B78372E705132»", decode=_command_line),
 )  # fmt: skip

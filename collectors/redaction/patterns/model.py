@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import cached_property
+from typing import NamedTuple
 
 # A command-line argument, quoted or not, that is not an option.
 ARG = rb"""(?:"(?P<a>[^"\n]{1,400})"|'(?P<b>[^'\n]{1,400})'|(?P<c>[^\s"'|;&<>\\,\])-][^\s"'|;<>\],]{0,400}))"""
@@ -17,6 +18,13 @@ UP_TO_NEXT_PROGRAM = (
 PROGRAM = rb"[\w.-]{0,60}"
 # Between an option and its argument: a space, or what a list of quoted words has; or nothing, as with mysql -pSECRET.
 SEPARATE, ATTACHED, EITHER = rb"[\"']?,?[ \t=]*[ \t=,]", rb"(?=[^\s-])", rb"[\"']?,?[ \t=,]*"
+
+
+class DecodedText(NamedTuple):
+    """The plain form of an encoded passage."""
+
+    text: bytes
+    spans: list[tuple[int, int]]  # in the original, for each byte of `text`
 
 
 @dataclass(eq=False, repr=False)  # each further method would be compiled at every start
@@ -30,6 +38,7 @@ class SecretPattern:
     needs: tuple[bytes, ...] = ()  # one of these must follow shortly after the trigger
     masks_everywhere: bool = True  # whether to mask the same value wherever it occurs
     narrow: Callable[[bytes, int, int], Iterable[tuple[int, int]]] | None = None  # finds the secrets within a group
+    decode: Callable[[bytes, int, int], DecodedText] | None = None  # turns a group into a text to search for secrets
 
     @cached_property
     def pattern(self) -> re.Pattern[bytes]:
