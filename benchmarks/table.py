@@ -15,178 +15,19 @@ import argparse
 import os
 import platform
 import shutil
-import subprocess
 import sys
 import tempfile
-import time
-from collections.abc import Mapping, Sequence
 from math import inf
-from operator import truediv
 from pathlib import Path
-from statistics import median
 
-from costs import Command, Cost, by_clock, taking_turns
-from measure import ROOT, environment
+from checkouts import GB, HERE, MB, PACKAGES, PACKED, PROGRAM, Table, print_row, python
+from measure import ROOT
 
-MB, GB = 10**6, 10**9
-HERE = "this version"
 DEMO = ROOT / "ha_report/demo/nic"
-PACKAGES = ("ha_report", "parsers", "collectors", "reports")
 FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal", "lzma_mt", "stringzilla")
-PROGRAM = "import sys; sys.modules.update(dict.fromkeys({})); from ha_report.__main__ import main; main()"
 ANCHORS = "from parsers.logs.message_matching import pattern_table; print(b'\\n'.join(pattern_table()[0]).decode())"
-PACK = """
-import bz2, gzip, lzma, shutil, sys
-from ha_report.files.zstandard import zstd
-packer, options = {
-    "gz": (gzip, {"compresslevel": 6}), "zst": (zstd, {}), "xz": (lzma, {"preset": 1}), "bz2": (bz2, {})
-}[sys.argv[2].rpartition(".")[2]]
-with open(sys.argv[1], "rb") as plain, packer.open(sys.argv[2], "wb", **options) as packed:
-    shutil.copyfileobj(plain, packed, 1 << 20)
-shutil.copystat(*sys.argv[1:])  # tells the year of its lines
-"""
-PACKED = {"gz": 250 * MB, "zst": 250 * MB, "xz": 50 * MB, "bz2": 50 * MB}
 NO_SLOWER = "1.1"  # the goal, as a ratio to the earlier commit
-ALARMS = (1, 2)  # exit statuses of `--format nagios` that are no failure
 WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--timezone", "UTC")
-
-
-def has_succeeded(command: Command, cost: Cost) -> bool:
-    """Return whether a command succeeded.  An earlier commit may lack an option, but a failure here ends the run."""
-    if not cost.status or ("nagios" in command.arguments and cost.status in ALARMS):
-        return True
-    message = f"Failed in {command.folder}: {' '.join(map(str, command.arguments))}\n{cost.last_output}"
-    if command.folder == ROOT:
-        sys.exit(message)
-    print(message, file=sys.stderr)
-    return False
-
-
-def warm_cache(command):
-    """Read the files that a command names, so that the first checkout does not wait for the disk on behalf of all."""
-    for path in command:
-        if isinstance(path, Path):
-            for file in filter(Path.is_file, [path, *path.rglob("*")]):
-                with file.open("rb") as stream:
-                    while stream.read(1 << 20):
-                        pass
-
-
-def python(*arguments):
-    """Return the output of a script.  Inputs are made this way: a command's peak memory includes that of its parent."""
-    command = [sys.executable, *map(str, arguments)]
-    return subprocess.run(command, check=True, cwd=ROOT, env=environment(), stdout=subprocess.PIPE).stdout
-
-
-class Table:
-    """The checkouts and the inputs; prints each row once it is measured."""
-
-    def __init__(self, folder, commits, *, inputs, scale=1, seconds=inf):
-        self.folder, self.inputs, self.scale, self.seconds = folder, inputs, scale, seconds
-        self.output = folder / "report"
-        self.roots = {HERE: ROOT} | {name: self._checkout(name, number) for number, name in enumerate(commits)}
-
-    def _checkout(self, commit, number):
-        root = self.folder / f"commit-{number}"
-        root.mkdir()
-        archive = root.with_suffix(".tar")  # in memory, it would count towards the peak of each command
-        packed = subprocess.run(["git", "archive", "-o", archive, commit], check=False, cwd=ROOT, capture_output=True)
-        if packed.returncode:
-            sys.exit(f"{commit} is no commit of this repository.")
-        subprocess.run(["tar", "-xf", archive, "-C", root], check=True)
-        python("-m", "compileall", "-q", *(root / package for package in PACKAGES))
-        return root
-
-    def scaled(self, number):
-        """Return how large an input is at this scale."""
-        return max(round(number * self.scale), 1)
-
-    def named(self, size):
-        """Return the size of an input at this scale, in words."""
-        size = self.scaled(size)
-        return f"{size / GB:g} GB" if size >= GB else f"{size / MB:g} MB"
-
-    def generated(self, name, *script):
-        """Return an input; unless it is left from an earlier run, `script` makes it at the path in its last argument."""
-        path = self.inputs / name
-        if not path.exists():
-            with tempfile.TemporaryDirectory(dir=self.inputs) as unfinished:
-                python(*script, Path(unfinished, name))
-                Path(unfinished, name).rename(path)
-        return path
-
-    def log(self, layout, size, *options):
-        """Return a log of generate.py."""
-        size = self.scaled(size)
-        name = "-".join(map(str, (layout, size, *options)))
-        return self.generated(name, "benchmarks/generate.py", *options, layout, size)
-
-    def packed(self, ending):
-        """Return a compressed syslog."""
-        log = self.log("syslog", PACKED[ending])
-        return self.generated(f"{log.name}.{ending}", "-c", PACK, log)
-
-    def bundle(self, kind, number):
-        """Return a bundle of growing.py; `number` is already scaled."""
-        return self.generated(f"{kind}-{number}", "benchmarks/growing.py", kind, number)
-
-    def report(self, *arguments, without=()):
-        """Return the command for a whole report, as if the packages `without` were not installed."""
-        options = ("--quiet", "--force", "--output", self.output)
-        return [sys.executable, "-c", PROGRAM.format(without), "analyze", *options, *arguments]
-
-    def shown(self, *arguments):
-        """Return the command for a report in the terminal."""
-        return [sys.executable, "-c", PROGRAM.format(()), "show", *arguments]
-
-    def measure(
-        self,
-        command: Sequence[object],
-        rounds: int,
-        others: Mapping[str, Sequence[object]] | None = None,
-        *,
-        only_here: bool = False,
-        clock: bool = False,
-    ) -> dict[str, list[Cost]]:
-        """Return each round's cost of a command in each checkout, and of `others` in this one."""
-        runs = {name: (command, root) for name, root in self.roots.items() if name == HERE or not only_here}
-        runs |= {name: (other, ROOT) for name, other in (others or {}).items()}
-        costs: dict[str, list[Cost]] = {name: [] for name in runs}
-        deadline = time.monotonic() + self.seconds
-        for _ in range(rounds):
-            with tempfile.TemporaryDirectory(dir=self.folder) as outputs:
-                commands = [self._prepare(*runs[name], Path(outputs, str(number))) for number, name in enumerate(costs)]
-                expected_s = [earlier[-1].seconds for earlier in costs.values() if earlier]
-                measured = list(map(by_clock, commands)) if clock else taking_turns(commands, expected_s)
-            costs = {
-                name: [*costs[name], cost]
-                for name, ran, cost in zip(costs, commands, measured, strict=True)
-                if has_succeeded(ran, cost)
-            }
-            if time.monotonic() > deadline:
-                break
-        return costs
-
-    def _prepare(self, arguments: Sequence[object], root: Path, output: Path) -> Command:
-        """Return a command for a checkout, with its inputs cached and an output folder of its own."""
-        warm_cache(arguments)
-        own_arguments = [output if argument == self.output else argument for argument in arguments]
-        return Command(own_arguments, root, environment() | {"PYTHONPATH": str(root)})
-
-    def row(self, work: str, wanted: str, costs: Mapping[str, Sequence[Cost]], field: str = "seconds") -> None:
-        """Print the median cost in this checkout, and the medians of its ratios to the others within a round."""
-        figures = {name: [getattr(cost, field) for cost in rounds] for name, rounds in costs.items()}
-        here = figures.pop(HERE)
-        own = median(here)
-        ratios = {name: f"{median(map(truediv, here, other)):.2f}" for name, other in figures.items()}
-        of_commits = [ratios.pop(name, "") for name in self.roots if name != HERE]
-        others = ", ".join(f"{ratio} × {name}" for name, ratio in ratios.items())
-        print_row(work, f"{own:.0f} MB" if field == "megabytes" else f"{own:.1f} s", *of_commits, others, wanted)
-
-
-def print_row(*cells):
-    """Print a row of a table in Markdown."""
-    print(f"| {' | '.join(cells)} |", flush=True)
 
 
 def syslog(table: Table) -> None:

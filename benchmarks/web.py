@@ -13,8 +13,9 @@ import sys
 import tempfile
 from pathlib import Path
 
+from checkouts import MB, Table
 from measure import ROOT, seconds
-from table import DEMO, FAST, MB, Table
+from table import DEMO, FAST
 
 sys.path.insert(0, str(ROOT))
 
