@@ -207,14 +207,14 @@ def load(
     ):
         findings = findings_of(data)
         conclusions = in_original_lines(tuple(findings), data.line_maps)
-        entries = Mask(data)(in_original_lines(incident_entries(data, findings), data.line_maps))
         mask = Mask(data)
+        entries = mask(in_original_lines(incident_entries(data, findings), data.line_maps))
         changes, facts = _masked_changes(data, mask), _masked_facts(data, mask)
         _keep_metric_texts(data)
         return Loaded(
             incident=with_original_lines(data),
             conclusions=conclusions,
-            problems=(*unused, *problems),
+            problems=(*unused, *problems, *mask.warnings),
             change_rows=changes,
             fact_rows=facts,
             incident_rows=entries,

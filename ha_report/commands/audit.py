@@ -13,7 +13,7 @@ from ha_report.audit.audit import audit_of, names_of_checks
 from ha_report.audit.fence_trial_plan import power_queries
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
-from ha_report.commands.incomplete_input import exit_with_problems
+from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.errors import CHECK_FAILED, DestinationExists, NotANode
 from ha_report.files.destination import refuse_links, temporary_folder, write_page
@@ -101,7 +101,9 @@ def audit(
         read_cluster_data(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (data, unread),
     ):
         trials = _query_fence_devices(data, user, ssh_config, sudo=sudo) if try_fencing else []
-        result = Mask(data, secrets=redact)(audit_of(data, deviations, trials))
+        mask = Mask(data, secrets=redact)
+        result = mask(audit_of(data, deviations, trials))
+    print_problems(mask.warnings)
     if page:
         _write_audit_page(page, result, language)
     if form == "json":

@@ -9,7 +9,7 @@ import click
 
 from ha_report import __version__
 from ha_report.commands import options
-from ha_report.commands.incomplete_input import exit_with_problems
+from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.screen import wants_colour
@@ -73,11 +73,11 @@ def _compare_sources(before: str, after: str, zone: tzinfo | None, *, redact: bo
         read_cluster_data([after], zone, progress.opening, on_read=progress.reading) as (second, second_problems),
     ):
         sides = (first, findings_of(first)), (second, findings_of(second))
+        mask = Mask(first, second, secrets=redact)
         # The proofs of the findings can name a secret that a title repeats.
-        difference, *_ = Mask(first, second, secrets=redact)(
-            (compare(*sides, version=__version__), sides[0][1], sides[1][1])
-        )
-        return difference, [*first_problems, *second_problems]
+        difference, *_ = mask((compare(*sides, version=__version__), sides[0][1], sides[1][1]))
+    print_problems(mask.warnings)
+    return difference, [*first_problems, *second_problems]
 
 
 def _format_difference(difference: ClusterDiff, form: str) -> str:

@@ -7,7 +7,7 @@ import click
 from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.commands import options, screen
-from ha_report.commands.incomplete_input import exit_with_problems
+from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
@@ -65,7 +65,9 @@ def list(  # noqa: A001 - a command is found by its name
         ) as (data, problems),
     ):
         listing = _listing(data, window.for_logs(data.window_us, data.zone))
-        listing = Mask(data, secrets=redact)(in_original_lines(listing, data.line_maps))
+        mask = Mask(data, secrets=redact)
+        listing = mask(in_original_lines(listing, data.line_maps))
+    print_problems(mask.warnings)
     if form == "json":
         click.echo(list_output.as_json(listing))
     else:

@@ -9,6 +9,7 @@ from collectors import live_status
 from ha_report import __version__
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
+from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.show import Answer, ViewOptions, answer_on, print_and_exit
 from ha_report.commands.status_scope import Scope, has_absent_node, scope_of
@@ -127,7 +128,10 @@ def _healthy_answer(data: ClusterData, view: ViewOptions) -> Answer | None:
         return None
     if view.form != "text" or view.everything or summary.verdict.reminder or summary.pressing_findings:
         return answer_on(data, view)
-    return Answer("\n".join(state_and_headline(Mask(data)(summary), options.terminal(view.language))), None)
+    mask = Mask(data)
+    summary = mask(summary)
+    print_problems(mask.warnings)
+    return Answer("\n".join(state_and_headline(summary, options.terminal(view.language))), None)
 
 
 def _last_fencings(folder: Path, login: _Login) -> dict[str, int]:

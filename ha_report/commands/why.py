@@ -10,7 +10,7 @@ from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import INPUT_SAVED
 from ha_report.commands import options, screen
-from ha_report.commands.incomplete_input import exit_with_problems
+from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.why_json import answers_as_data, as_json, moves_as_data
@@ -122,6 +122,7 @@ def why(
             data, mask, options.terminal(language), resource, node, at, zone, moves=moves, form=form, chosen=chosen
         )
     screen.print_paged(text, pager=pager and form == "text")
+    print_problems(mask.warnings)
     exit_with_problems(problems)
 
 

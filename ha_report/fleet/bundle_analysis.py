@@ -110,7 +110,7 @@ def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> Analyse
             contents.sha256,
         )
         analysed.rows["node_losses"] = bundle_rows.node_loss_rows(losses, contents.sha256)
-        plain_problems = tuple(line.replace(str(path), task.name) for line in problems)
+        plain_problems = tuple(line.replace(str(path), task.name) for line in (*problems, *mask.warnings))
         analysed.rows["bundles"] = [
             bundle_rows.bundle_row(data, findings, contents)._replace(source=task.name, problems=plain_problems)
         ]

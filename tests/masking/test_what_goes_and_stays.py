@@ -82,7 +82,10 @@ def test_the_name_of_a_bundle_stays_though_its_collector_is_in_the_process_list(
     assert f'"{name}"' in files_in(tmp_path / "report")["report.json"]
 
 
-@pytest.mark.parametrize("command", ["analyze in", "show in", "lines in", "redact in copy"])
+@pytest.mark.parametrize(
+    "command",
+    ["analyze in", "show in", "lines in", "redact in copy", "list in", "audit in", "diff in in", "why in shop"],
+)
 @pytest.mark.parametrize("limit", [3, 100])
 def test_a_command_says_when_it_stops_learning_secrets(tmp_path, monkeypatch, command, limit):
     monkeypatch.setattr(repeated_values, "MAX_VALUES", limit)
