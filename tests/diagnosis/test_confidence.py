@@ -7,6 +7,7 @@ import pytest
 from ha_report.content.summary.headline import finding_verdict
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
+from tests.support.all_cases import each_case
 from tests.support.cluster_data import diagnosed
 from tests.support.small_cases import NAMES, findings_on
 
@@ -17,12 +18,15 @@ LEFT_OPEN = re.compile(
 )
 
 
-@pytest.mark.xdist_group("cases")
-def test_no_finding_is_certain_that_leaves_its_cause_open():
-    texts = [(each.confidence, f"{each.title} {each.cause}") for name in NAMES for each in findings_on(name)]
-    left_open = [(confidence, text) for confidence, text in texts if LEFT_OPEN.search(text)]
-    assert left_open
-    assert [text for confidence, text in left_open if confidence == "certain"] == []
+@each_case(NAMES)
+def test_no_finding_is_certain_that_leaves_its_cause_open(case):
+    certain = [f"{each.title} {each.cause}" for each in case.findings if each.confidence == "certain"]
+    assert [text for text in certain if LEFT_OPEN.search(text)] == []
+
+
+def test_some_finding_leaves_its_cause_open():
+    names = (name for name in NAMES if name.startswith(("rules/node-lost/", "rules/unexplained/")))
+    assert any(LEFT_OPEN.search(each.cause) for name in names for each in findings_on(name))
 
 
 @pytest.mark.parametrize("reason", ["The ledger is unbalanced", "No space left on device"])

@@ -39,8 +39,17 @@ def _paste(path, text):
     return Paste(path, {file: content for file, _, content in parts}, expected)
 
 
+def case_name(folder):
+    return "/".join(folder.parts[-3:])
+
+
+def subject_of(name):
+    """Return the rule or symptom that a folder's case is for."""
+    return FOLDERS[name].parent.name
+
+
 FOLDERS = {
-    "/".join(case.parts[-3:]): case
+    case_name(case): case
     for case in sorted(
         case for folder in (DATA, SYMPTOMS) for kind in ("positive", "near-miss") for case in folder.glob(f"*/{kind}*")
     )
@@ -67,7 +76,7 @@ def folder_of(name):
 
 @cache
 def findings_on(name):
-    """Return the findings on a case.  Tests that share them belong to the xdist group "cases"."""
+    """Return the findings on a case.  A test of many cases takes `each_case` instead."""
     if name in FOLDERS:
         return tuple(diagnosed_copy(FOLDERS[name]))
     with folder_of(name) as folder:

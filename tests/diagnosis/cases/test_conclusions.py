@@ -7,9 +7,8 @@ import pytest
 from ha_report.cluster.model.core import Evidence
 from ha_report.results.finding import Aspect, Finding, Part
 from tests.diagnosis.cases.conclusions import differences, parsed, written
-from tests.support.small_cases import FOLDERS, NAMES, expected_of, expected_of_folders, findings_on
-
-pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
+from tests.support.all_cases import each_case
+from tests.support.small_cases import FOLDERS, NAMES, expected_of, expected_of_folders
 
 FINDING = Finding(
     "start-failed",
@@ -32,10 +31,11 @@ start-failed/agent-port-taken (error, certain) web@red
 """
 
 
-@pytest.mark.parametrize("name", NAMES)
-def test_a_case_concludes_what_it_should(name):
-    wrong = differences(parsed(expected_of(name)), findings_on(name))
-    assert not wrong, "\n".join([*wrong, f"see: python -m tests.diagnosis.cases.propose {shlex.quote(name)}"])
+@each_case(NAMES)
+def test_a_case_concludes_what_it_should(case):
+    assert case.data, "nothing in it can be read"
+    wrong = differences(parsed(expected_of(case.name)), case.findings)
+    assert not wrong, "\n".join([*wrong, f"see: python -m tests.diagnosis.cases.propose {shlex.quote(case.name)}"])
 
 
 def test_each_folder_has_its_expectation_and_no_other_is_kept():

@@ -10,8 +10,6 @@ from tests.diagnosis.cases.findings_as_text import lines_of
 from tests.support.cluster_data import DATA
 from tests.support.small_cases import NAME, findings_on, sections
 
-pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
-
 RECORDED = DATA.with_name("findings.txt")
 KNOWN = sections(RECORDED)
 

@@ -7,10 +7,10 @@ import pytest
 from ha_report.content.summary.headline import verdict_of
 from ha_report.diagnosis.engine import findings_of, rules
 from ha_report.history.service_state import service_state
+from tests.support.all_cases import each_case
 from tests.support.cluster_data import DATA, copied, data_of, diagnosed, diagnosed_copy, errors, without_one_line
 from tests.support.each_row import by_id, for_each
-
-pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
+from tests.support.small_cases import case_name, subject_of
 
 POSITIVE = sorted(DATA.glob("*/positive*"))
 NEAR_MISSES = sorted(DATA.glob("*/near-miss*"))
@@ -28,14 +28,14 @@ def test_every_rule_has_a_positive_case_and_a_near_miss(rule):
     assert list((DATA / rule.id).glob("near-miss*"))
 
 
-@for_each(POSITIVE, name_of)
+@each_case(map(case_name, POSITIVE))
 def test_what_a_rule_is_for_is_recognised(case):
-    assert case.parent.name in {finding.rule for finding in diagnosed_copy(case)}
+    assert subject_of(case.name) in {finding.rule for finding in case.findings}
 
 
-@for_each(NEAR_MISSES, name_of)
+@each_case(map(case_name, NEAR_MISSES))
 def test_what_only_looks_like_it_is_not(case):
-    assert case.parent.name not in {finding.rule for finding in diagnosed_copy(case)}
+    assert subject_of(case.name) not in {finding.rule for finding in case.findings}
 
 
 @for_each(POSITIVE, name_of)

@@ -7,10 +7,10 @@ import pytest
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.causes.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import daemon_symptoms, symptoms
+from tests.support.all_cases import each_case
 from tests.support.cluster_data import SYMPTOMS, copied, diagnosed, diagnosed_copy, without_one_line
 from tests.support.each_row import by_id, for_each
-
-pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
+from tests.support.small_cases import FOLDERS, case_name, subject_of
 
 POSITIVE = sorted(SYMPTOMS.glob("*/positive*"))
 NEAR_MISSES = sorted(SYMPTOMS.glob("*/near-miss*"))
@@ -166,15 +166,15 @@ def test_the_cases_are_those_of_the_symptoms():
     assert {folder.name for folder in SYMPTOMS.iterdir() if folder.is_dir()} <= {row.id for row in symptoms()}
 
 
-@for_each(POSITIVE, name_of)
+@each_case(map(case_name, POSITIVE))
 def test_what_a_symptom_is_for_is_told_first_and_nothing_else_is_seen(case):
-    findings = diagnosed_copy(case)
+    findings = case.findings
     first = next(finding.symptom for finding in findings if finding.symptom or finding.rule != "operation-timeout")
-    if case.parent.name in RESTATING and first != case.parent.name:
+    if subject_of(case.name) in RESTATING and first != subject_of(case.name):
         assert first in {row.id for row in symptoms() if not row.restates}  # another line names the cause
         return
-    assert first == case.parent.name
-    assert symptoms_of(findings) <= {case.parent.name, *TOO.get(name_of(case), ())}
+    assert first == subject_of(case.name)
+    assert symptoms_of(findings) <= {subject_of(case.name), *TOO.get(name_of(FOLDERS[case.name]), ())}
 
 
 # Rows that only say that it failed.
@@ -183,18 +183,18 @@ RESTATING = {row.id for row in symptoms() if row.restates}
 TOO = {"filesystem-read-failed/positive": {"filesystem-no-device"}}
 
 
-@for_each(FIRST, name_of)
+@each_case(map(case_name, FIRST))
 def test_what_is_to_be_done_names_real_things(case):
-    finding = diagnosed_copy(case)[0]
+    finding = case.findings[0]
     assert finding.evidence
     for line in (finding.title, finding.cause, *finding.remedy, *finding.verify):
         assert not re.search(r"\{\w+[|}]|\0|None", line), line
     assert any(line.startswith("$ ") for line in (*finding.remedy, *finding.verify))
 
 
-@for_each(NEAR_MISSES, name_of)
+@each_case(map(case_name, NEAR_MISSES))
 def test_what_only_looks_like_it_is_not(case):
-    assert case.parent.name not in symptoms_of(diagnosed_copy(case))
+    assert subject_of(case.name) not in symptoms_of(case.findings)
 
 
 @for_each([case for case in FIRST if case.parent.name not in NO_OPERATION], name_of)
