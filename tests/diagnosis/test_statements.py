@@ -210,6 +210,18 @@ def test_a_sentence_names_the_file_that_the_node_has(show):
     assert "values in /etc/default/clustercheck" in show(files)
 
 
+@pytest.mark.parametrize(("parameters", "directory"), [("", "/var/db/sql"), ("params datadir=/srv/sql", "/srv/sql")])
+def test_a_step_names_the_directory_that_the_installed_agent_uses(show, parameters, directory):
+    said = "ERROR: Unable to detect last known write sequence number"
+    files = {
+        "red/messages": agent(1, said, program="galera") + result(2, "start", 1),
+        "red/crm.txt": f"primitive web ocf:heartbeat:galera {parameters}\n",
+        "red/agents.txt": "# ha-report: agents\nocf:heartbeat:galera installed\n"
+        '<parameter name="datadir">\n<content default="/var/db/sql">\n</resource-agent>\n',
+    }
+    assert f"cat {directory}/grastate.dat" in show(files, "--all")
+
+
 def test_an_expected_output_stands_before_its_own_command(show):
     log = agent(1, "ERROR: No processes on /srv/a were signalled", program="Filesystem") + result(2, "stop", 1)
     assert "print nothing: on red, reads only: $ findmnt /srv/a" in show({"messages": log}, "--all")

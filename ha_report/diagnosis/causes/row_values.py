@@ -34,7 +34,7 @@ def placeholder_values(
         names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
         names |= placeholder_values_in(clause_of(symptom_match.message))
     names |= {**symptom_match.groups, **trouble.named}
-    names = real_paths(data, trouble.node, symptom) | names
+    names = real_paths(data, trouble.node, trouble.agent, symptom) | names
     if "InstanceName" in names:
         from ha_report.vendors.instances import sap_names  # noqa: PLC0415 - only for SAP
 
