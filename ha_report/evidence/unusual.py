@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
+from ha_report.evidence.clues import clue_of
 from ha_report.evidence.said import is_usual
 from ha_report.evidence.used_things import UsedThings
 from ha_report.evidence.voice import all_voices, voice_of
@@ -21,6 +22,8 @@ from ha_report.troubles.model import TimeRange, Trouble
 
 _MAX_MESSAGES = 1000
 _MAX_OF_PROGRAM, _MAX_REPEATS = 200, 4
+# Like the kernel, a hypervisor's agent speaks of the whole machine, such as of a freeze for a snapshot.
+_GUEST_AGENT = lazy_compile(r"qemu-ga|vmtoolsd|vmsvc|hv_\w+_daemon|waagent")
 _TAG = lazy_compile(r" ([A-Za-z(][^\s\[:]{0,60})(?:\[\d+\])?: ")
 
 
@@ -80,7 +83,7 @@ def unusual_among(
 
 
 def _may_matter(data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, message: LogMessage) -> bool:
-    """Within `period`, any message of an outsider may.  Before it, errors do, and what names a thing of the service."""
+    """Within `period`, most messages of outsiders may.  Before it, errors do, and what names a thing of the service."""
     is_within, is_error = message.time_us >= period.begin_us, message.level in ("error", "crit")
     voice = voice_of(data, trouble)
     if voice.wrote(message):
@@ -93,7 +96,19 @@ def _may_matter(data: ClusterData, trouble: Trouble, period: TimeRange, used: Us
         return is_within and reports_trouble(message)
     if message.program == "kernel":
         return is_within or reports_trouble(message)
-    return is_within or is_error or used.is_named_in(message.text)
+    if is_error or used.is_named_in(message.text):
+        return True
+    return is_within and not _is_beside_the_point(trouble, message)
+
+
+def _is_beside_the_point(trouble: Trouble, message: LogMessage) -> bool:
+    """Say whether an outsider's message is harmless, and silent on the failed resource.  It may hold business data.
+
+    Why a whole machine went down, in contrast, is often in a line that sounds harmless.
+    """
+    if trouble.resource is None or _GUEST_AGENT.match(message.program or ""):
+        return False
+    return trouble.resource not in message.text and clue_of(message).is_minor
 
 
 def _is_system_manager(message: LogMessage) -> bool:

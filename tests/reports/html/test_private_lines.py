@@ -61,7 +61,16 @@ def test_business_data_is_in_the_page_only_where_the_report_quotes_it(bundle, op
     _, page = analyze(bundle, *options)
     quoted = planted_in("".join(re.findall(r'(?s)<dl class="parts">.*?</dl>', page)))
     assert planted_in(page) == quoted
-    assert quoted < {f"CustomerB{letter}" for letter in "ABCDEFGHIJ"}  # some of those just before the failure
+    assert quoted <= {"CustomerBD", "CustomerBF", "CustomerBG"}  # the complaints just before the failure
+
+
+@pytest.mark.parametrize(
+    ("text", "is_quoted"),
+    [("paid CustomerAA", False), ("ERROR: cannot pay CustomerAA", True), ("moved shop for CustomerAA", True)],
+)
+def test_an_outsider_is_quoted_only_if_it_complains_or_names_the_service(tmp_path, text, is_quoted):
+    _, page = analyze(write_bundle(tmp_path, {"node01/syslog": line(-1, text, "payroll") + FAILURE}))
+    assert bool(planted_in(page)) == is_quoted
 
 
 def test_other_lines_are_counted_and_the_printed_command_shows_them(bundle):
