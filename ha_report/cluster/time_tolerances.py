@@ -225,6 +225,12 @@ VENDOR_MONITOR_RUN = 15 * SECOND  # their agents switch accounts and call severa
 INSTANCE_END_NOTICED = 900 * SECOND  # at most this much before a failed monitor is searched for the end
 JOB_STALLS_INSTANCE = 600 * SECOND  # a job that has run for longer is not named for its timing alone
 
+# Repeated errors
+
+SHORTEST_ERROR_SERIES = 20 * SECOND  # anything shorter is one burst
+QUIET_BEFORE_SERIES = 60 * SECOND  # for which the service ran and logged without the error
+COLLECTION_LAG = 30 * SECOND  # other files may be gathered this much later than the service's log
+
 # Wording
 
 APPROXIMATE_TIME = 10 * SECOND  # bounds this close are shown as one time, with "about"

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import COLLECTION_LAG, QUIET_BEFORE_SERIES, SHORTEST_ERROR_SERIES
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.run_intervals import RunInterval
 from ha_report.logs.lines.message_clarity import Clarity, clarity
@@ -11,13 +12,9 @@ from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import service_messages
 from ha_report.logs.reader.routine import reports_trouble
-from ha_report.times import SECOND
 from ha_report.troubles.model import TimeRange
 
 _MIN_REPEATS = 5
-_MIN_DURATION = 20 * SECOND  # anything shorter is one burst
-_MIN_QUIET = 60 * SECOND  # for which the service ran and logged without the error
-_COLLECTION_LAG = 30 * SECOND  # other files may be gathered this much later than the service's log
 
 
 def repeated_error(data: ClusterData, run: RunInterval) -> Sequence[LogMessage]:
@@ -25,7 +22,9 @@ def repeated_error(data: ClusterData, run: RunInterval) -> Sequence[LogMessage]:
     voice, end_us = voice_of_resource(data, run.resource), end_of_logs(data)
     log_begins: dict[str | None, int] = {}
     by_shape = defaultdict(list)
-    for message in service_messages(data, run.node, TimeRange(run.begin_us - _MIN_QUIET, end_us), voice.has_log):
+    for message in service_messages(
+        data, run.node, TimeRange(run.begin_us - QUIET_BEFORE_SERIES, end_us), voice.has_log
+    ):
         if voice.wrote(message):
             log_begins.setdefault(message.origin, max(message.time_us, run.begin_us))
             by_shape[message.shape].append(message)
@@ -38,10 +37,10 @@ def repeated_error(data: ClusterData, run: RunInterval) -> Sequence[LogMessage]:
 
 def _is_new_and_lasts(repeats: Sequence[LogMessage], begin_us: int, end_us: int) -> bool:
     first_us, last_us = repeats[0].time_us, repeats[-1].time_us
-    if len(repeats) < _MIN_REPEATS or last_us - first_us < _MIN_DURATION:
+    if len(repeats) < _MIN_REPEATS or last_us - first_us < SHORTEST_ERROR_SERIES:
         return False
     pause_us = 2 * (last_us - first_us) // (len(repeats) - 1)  # too long to lie between two repeats
-    return first_us - begin_us >= max(_MIN_QUIET, pause_us) and end_us - last_us <= pause_us + _COLLECTION_LAG
+    return first_us - begin_us >= max(QUIET_BEFORE_SERIES, pause_us) and end_us - last_us <= pause_us + COLLECTION_LAG
 
 
 def _is_error_with_reason(message: LogMessage) -> bool:
