@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
+from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.clues import clue_of
 from ha_report.evidence.done import done_before
@@ -41,9 +42,8 @@ def _finding(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage])
         severity="warning",
         confidence="likely",
         title=Phrase(
-            "{resource} runs on {node}, but keeps logging: {words}",
-            resource=run.resource,
-            node=run.node,
+            "{state}, but keeps logging: {words}",
+            state=running_clause(data, [run.resource], [run.node]),
             words=clause_of(first.text),
         ),
         cause=Phrase("The error appears {count} times, and continues to the end of the log.", count=len(repeats)),
