@@ -79,7 +79,7 @@ def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) ->
         source = next(iter(link.statement.sources), None)
         return LinkBox(link, account_row(link, clock), _detail(link, headlines), source)
 
-    links = list(_merged(entry.account))
+    links = list(_merged(_without_restated(entry.account)))
     return AccountPicture(
         boxes=[box_of(link) for link in main_links(links, MAX_BOXES)],
         whole_account=[box_of(link) for link in links] if len(links) > MAX_BOXES else [],
@@ -96,6 +96,17 @@ def parts_beside_picture(report: Report, subject: Finding | Verdict, entry: Inci
         for group in parts_not_in_account(parts_beside_proof(subject, report), entry.account)
     )
     return [group for group in groups if group.parts]
+
+
+def _without_restated(links: Sequence[AccountLink]) -> list[AccountLink]:
+    """Leave out a state at the end of the files that an earlier link already shows as ongoing."""
+    ongoing = {fact for link in links if link.holds and link.time.time_us for fact in link.statement.facts}
+
+    def is_restated(link: AccountLink) -> bool:
+        is_state = link.time.time_us is None and link.role is not LinkRole.FAULT and _detail(link, ()) is None
+        return is_state and ongoing.issuperset(link.statement.facts)
+
+    return [link for link in links if not is_restated(link)]
 
 
 def _merged(links: Sequence[AccountLink]) -> Iterator[AccountLink]:

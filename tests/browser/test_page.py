@@ -98,7 +98,7 @@ def test_hostile_lines_do_nothing(browser, pages):
 def test_cause_remedy_verification_and_proof_stand_in_the_first_screen(browser, pages):
     screen(browser, 1400, 900)
     browser.get(pages["demo nic"])
-    cards = found(browser, "#verdict .card")
+    cards = found(browser, "#verdict .grid .card")
     assert [card.text.split()[0].lower() for card in cards] == ["cause", "to", "proof"]  # "To fix the cause"
     wanted = [cards[0], found(browser, ".remedy .command")[0], found(browser, ".evidence mark")[0]]
     assert max(element.rect["y"] + element.rect["height"] for element in wanted) < 900
@@ -133,7 +133,7 @@ def test_the_page_reads_without_scripts(no_scripts, pages):
     no_scripts.get(pages["one failed start"])
     assert "r_ip could not start on node02" in no_scripts.find_element(By.TAG_NAME, "h1").text
     assert seen(no_scripts, "button, .filters, .log-tools") == []
-    assert len(seen(no_scripts, ".story li")) == 4
+    assert len(seen(no_scripts, ".story li")) == 3
     assert lines(no_scripts) == []
     no_scripts.find_element(By.ID, "events-head").click()
     assert len(lines(no_scripts)) == 9

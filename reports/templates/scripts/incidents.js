@@ -21,6 +21,7 @@
       tab.tabIndex = isChosen ? 0 : -1;
       panelOf(tab).hidden = !isChosen;
     }
+    list.scrollLeft = chosen.offsetLeft - (list.clientWidth - chosen.offsetWidth) / 2;
     all("[data-incident]").forEach((part) => (part.hidden = part.dataset.incident !== numberOf(chosen)));
     all("[data-state-of]").forEach((state) => (state.hidden = state.dataset.stateOf !== numberOf(chosen)));
     all(".period rect").forEach((mark) => mark.classList.toggle("chosen", mark.dataset.number === numberOf(chosen)));
