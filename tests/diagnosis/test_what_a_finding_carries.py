@@ -120,5 +120,5 @@ def test_a_split_is_decided_and_shows_the_kernel_lines_of_either_side(tmp_path, 
 
 def test_the_ticket_on_a_daemon_error_shows_the_kernel_lines_before_it(tmp_path):
     error = "sbd[4]: error: Cannot open watchdog device: /dev/watchdog"
-    assert first_finding(tmp_path, "kernel: quuxdog: timer handed to firmware", error).rule == "daemon-error"
-    assert "timer handed to firmware" in ticket_of(tmp_path)
+    assert first_finding(tmp_path, "kernel: quuxdog: timer registration failed", error).rule == "daemon-error"
+    assert "kernel: “quuxdog: timer registration failed”" in ticket_of(tmp_path)
