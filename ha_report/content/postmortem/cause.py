@@ -18,7 +18,7 @@ from reports.content.report_data import PostmortemBlock
 
 MAX_DETAILS = 4  # sentences
 MAX_OTHER_CAUSES = 3
-_CLUES_OF_A_PART = 2
+_MAX_CLUES = 3
 _LONGEST_CLUE = 240  # characters; a longer one is left out, as masking would not recognise half a secret
 _UNKNOWN_CAUSE = Phrase("The records do not establish the cause.")
 
@@ -109,9 +109,9 @@ def _is_in_timeline(scope: PostmortemScope, told: Part | Clue) -> bool:
 
 
 def _quotation_blocks(finding: Finding) -> Iterator[PostmortemBlock]:
-    """Yield the deciding message, unless the title has it."""
+    """Yield the deciding message, unless the title is that quotation."""
     for part in _parts(finding, Aspect.SAID)[:1]:
-        if part.words and part.words not in _cause_sentences(finding)[0]:
+        if part.words and finding.basis is not Basis.QUOTED:
             yield from paragraph([Phrase("The error message was:")])
             yield PostmortemBlock("quotation", ((without_source_location(part.words),),))
 
@@ -138,7 +138,7 @@ def _clue_blocks(scope: PostmortemScope, finding: Finding) -> Iterator[Postmorte
 
 
 def _best_clues(scope: PostmortemScope, finding: Finding) -> Iterator[Clue]:
-    """Yield the first clues of each part, as the evidence ranks them.
+    """Yield the best of the clues on the surroundings that the other outputs show.
 
     They must be recent, except for a failed start: a running service does not notice what breaks its next one.
     """
@@ -146,12 +146,15 @@ def _best_clues(scope: PostmortemScope, finding: Finding) -> Iterator[Clue]:
     if evidence is None or scope.incident is None:
         return
     is_start = any(fact.detail == "start" and fact.id in finding.claim.facts for fact in scope.incident.troubles)
-    for clues in (evidence.done, evidence.unusual, evidence.waited):
-        may_be_old = is_start and clues is evidence.done and not has_cause(finding)
-        for clue in sorted(clues, key=lambda clue: clue.rank)[:_CLUES_OF_A_PART]:
-            is_recent = clue.time is not None and microseconds(clue.time) >= scope.incident.span[0] - SETTLED
-            if len(clue.text) <= _LONGEST_CLUE and (may_be_old or (is_recent and not clue.is_minor)):
-                yield clue
+    chosen = {
+        clue.place: clue for clue in (*evidence.done, *evidence.unusual, *evidence.waited) if clue.place is not None
+    }
+    for place in sorted(chosen)[:_MAX_CLUES]:
+        clue = chosen[place]
+        may_be_old = is_start and clue in evidence.done and not has_cause(finding)
+        is_recent = clue.time is not None and microseconds(clue.time) >= scope.incident.span[0] - SETTLED
+        if len(clue.text) <= _LONGEST_CLUE and (may_be_old or is_recent):
+            yield clue
 
 
 def _clue_text(clue: Clue) -> str:

@@ -59,6 +59,8 @@ def _impact_statements(data: ClusterData, finding: Finding, causes: Sequence[Fac
         yield from describe_facts(data, (fact for fact in with_effects(data, causes) if fact.lasts), clock)
         return
     effects = set(ids_of(with_effects(data, causes)))
+    twice = (fact for fact in incident.troubles if fact.kind is FactKind.RAN_TWICE and not fact.lasts)
+    yield from describe_facts(data, (fact for fact in twice if fact.id in effects and fact not in causes), clock)
     resources = {fact.resource for fact in causes if fact.resource}
     for link in consequences_of(data, incident):
         first = fact_with_id(data, link.statement.facts[0])

@@ -78,8 +78,12 @@ def _changes_by_source(data: ClusterData) -> dict[Source, Fact]:
 
 def _request_link(data: ClusterData, incident: Incident, request: Fact) -> AccountLink:
     """Tell a request.  The end of a standby, ban or absence is one, too: it lets a service move back."""
-    shutdowns = [fact for fact in incident.facts if fact.kind is FactKind.ABSENT] if incident.is_planned else []
-    if len(nodes := sorted({str(fact.node) for fact in shutdowns})) > 1:
+    shutdowns = (
+        [fact for fact in incident.facts if fact.kind is FactKind.ABSENT and fact.how == "request"]
+        if incident.is_planned
+        else []
+    )
+    if len(nodes := sorted({str(fact.node) for fact in shutdowns})) > 1 and request in shutdowns:
         text = Phrase("The cluster was stopped on {nodes}", nodes=listed(nodes))
         return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
     has_ended = request.end != request.begin and request not in incident.facts
