@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from tests.lab.truth.plan import ADDRESS, REMOTE, Plan
+from tests.lab.truth.plan import ADDRESS, HISTORY, REMOTE, Plan
 
 MONITOR_S = 5
 WORKER = "class='ocf' provider='site' type='Worker'"
@@ -33,11 +33,12 @@ def connection(remote: str) -> str:
     return f"<primitive id='{remote}' {agent}><operations>{operations}</operations></primitive>"
 
 
-def fence_device() -> str:
+def fence_device(plan: Plan) -> str:
     """Return what is added to the device of `unitlab`: shorter waits."""
+    timeout_s = 60 if plan.story == HISTORY else 10  # in a history, the agent may answer only after a boot
     waits = "<nvpair id='fence-delay' name='pcmk_delay_max' value='3s'/>"
     for action in ("reboot", "off"):
-        waits += f"<nvpair id='fence-{action}' name='pcmk_{action}_timeout' value='10s'/>"
+        waits += f"<nvpair id='fence-{action}' name='pcmk_{action}_timeout' value='{timeout_s}s'/>"
     return f"<primitive id='fence'><instance_attributes id='fence-parameters'>{waits}</instance_attributes></primitive>"
 
 
@@ -46,7 +47,7 @@ def resources(plan: Plan) -> str:
     shop = service(plan, "shop", "class='systemd' type='shop'")
     roles = pairs("db-clone", "meta_attributes", {"promotable": "true" if plan.promotable else None})
     clone = f"<clone id='db-clone'>{roles}{service(plan, 'db', WORKER)}</clone>"
-    others = fence_device() + "".join(map(connection, plan.remotes))
+    others = fence_device(plan) + "".join(map(connection, plan.remotes))
     return f"<group id='g_shop'>{vip}{shop}</group>{service(plan, 'batch', WORKER)}{clone}{others}"
 
 

@@ -69,6 +69,63 @@ def power_lost(stage: Stage) -> None:
     nodes.power_on(stage, node)
 
 
+def failed_stop(stage: Stage) -> None:
+    """A service is told to leave its node and cannot stop.  The node is fenced, or the service waits for a clean-up."""
+    host = stage.host("batch")
+    boot = stage.recorder.latest[host].get("power")
+    resources.damage(stage, "batch", host, "stop")
+    stage.pause(2, 4)
+    begin(stage, "failed", host, "batch")
+    resources.ban(stage, "batch", host)
+    if stage.plan.policies["batch"].stop_on_fail == "fence":
+        wait_for_next_boot(stage, host, boot)
+    stage.pause(6, 10)
+    stage.undo.pop(f"repair batch {host} stop")()
+    resources.clean_up(stage, "batch")
+    stage.settle(quiet_s=3)
+    stage.undo.pop("clear batch")()
+
+
+def second_failure(stage: Stage) -> None:
+    """A node loses power, and its service then fails to start on the others."""
+    service = stage.dice.choice(["shop", "batch"])
+    host = stage.host(service)
+    boot = stage.recorder.latest[host].get("power")
+    spares = [node for node in stage.plan.nodes if node != host]
+    for node in spares:
+        resources.damage(stage, service, node, "start")
+    begin(stage, "absent", host)
+    nodes.power_off(stage, host)
+    wait_for_next_boot(stage, host, boot)
+    stage.pause(4, 12)
+    for node in spares:
+        stage.undo.pop(f"repair {service} {node} start")()
+    resources.clean_up(stage, service)
+
+
+def early_boot(stage: Stage) -> None:
+    """A node is back before the fence agent answers.  It hears that it was fenced, and stops Pacemaker."""
+    node = stage.busy_node()
+    boot = stage.recorder.latest[node].get("power")
+    with nodes.fence_answer_withheld(stage):
+        begin(stage, "absent", node)
+        stage.dice.choice([nodes.freeze, nodes.power_off])(stage, node)
+        wait_for_next_boot(stage, node, boot)
+        stage.pause(6, 8)
+    if stage.until(lambda: node not in stage.recorder.having("pacemaker"), nodes.LOSS_S):
+        stage.pause(5, 10)
+        nodes.start_cluster(stage, node)
+
+
+def wait_for_next_boot(stage: Stage, node: str, boot: str | None) -> None:
+    def is_back() -> bool:
+        things = stage.recorder.latest[node]
+        return "pacemaker" in things and things["power"] != boot
+
+    if not stage.until(is_back, RECOVERY_S):
+        raise LabBroke(f"{node} did not come back from its fencing")
+
+
 def is_whole(stage: Stage) -> bool:
     having = stage.recorder.having
     return len(having("pacemaker", "db")) == len(stage.plan.nodes) and all(map(having, stage.plan.services))
@@ -76,7 +133,8 @@ def is_whole(stage: Stage) -> bool:
 
 def tell(stage: Stage) -> None:
     """Let four or five incidents happen."""
-    kinds = [crash, crash, leftover_ban, broken_everywhere, frozen, frozen, power_lost]
+    kinds = [crash, crash, leftover_ban, broken_everywhere, frozen, power_lost]
+    kinds += [failed_stop, second_failure, early_boot]
     for number, incident in enumerate(stage.dice.sample(kinds, stage.dice.choice([4, 4, 4, 5]))):
         if number:
             stage.settle(quiet_s=HEALTH_S, limit_s=3 * HEALTH_S)

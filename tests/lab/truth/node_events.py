@@ -1,5 +1,8 @@
 """Ordinary events of nodes, links and the fence device."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+
 from tests.lab.truth.lab import Result
 from tests.lab.truth.stage import Stage
 
@@ -100,6 +103,16 @@ def break_fencing(stage: Stage) -> None:
 
     stage.do(f"break-fencing {flag.name}", lambda: switch(broken=True))
     stage.undo["fencing"] = lambda: stage.do("repair-fencing", lambda: switch(broken=False))
+
+
+@contextmanager
+def fence_answer_withheld(stage: Stage) -> Iterator[None]:
+    """Let the fence agent reboot a node, but not answer before the block ends."""
+    flag = stage.lab.shared / "late"
+    flag.touch()
+    yield
+    stage.do("release-fence-answer", lambda: Result(0))
+    flag.unlink()
 
 
 def confirm(stage: Stage, node: str) -> None:
