@@ -6,7 +6,6 @@ import time
 from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
 from functools import partial
-from itertools import product
 from pathlib import Path
 
 import click
@@ -65,17 +64,17 @@ def record_command(out: Path, seeds: tuple[str, ...], jobs: int, *, judges: bool
 
 def report_on(runs: list[Path], forms: list[Form], *, verbose: bool = False) -> bool:
     """Print what is wrong with the facts of some runs, and a count.  Return whether none is false or missing."""
-    from tests.lab.truth.trial import verdicts_on  # noqa: PLC0415 - the recorders need not load ha-report
+    from tests.lab.truth.trial import all_verdicts  # noqa: PLC0415 - the recorders need not load ha-report
 
     counts, failed = Counter[Grade](), set()
-    for run, form in product(runs, forms):
-        for verdict in verdicts_on(run, form):
+    for run in runs:
+        for form, verdict in all_verdicts(run, forms):
             counts[verdict.grade] += 1
             failed |= {run} if verdict.is_failure else set()
             if verbose or verdict.is_failure or verdict.grade is Grade.WIDE:
-                click.echo(f"{run.name} {form.value}: {verdict}")
+                click.echo(f"{run.name} {form}: {verdict}")
     summary = ", ".join(f"{counts[grade]} {grade.value.lower()}" for grade in Grade)
-    click.echo(f"{len(failed)} of {len(runs)} runs fail. Facts: {summary}.")
+    click.echo(f"{len(failed)} of {len(runs)} runs fail. Facts and links: {summary}.")
     return not failed
 
 

@@ -79,6 +79,7 @@ def failed_stop(stage: Stage) -> None:
     resources.ban(stage, "batch", host)
     if stage.plan.policies["batch"].stop_on_fail == "fence":
         wait_for_next_boot(stage, host, boot)
+        restart_if_it_quits(stage, host)  # the result waits for the new membership, and a lab node boots sooner
     stage.pause(6, 10)
     stage.undo.pop(f"repair batch {host} stop")()
     resources.clean_up(stage, "batch")
@@ -112,6 +113,10 @@ def early_boot(stage: Stage) -> None:
         stage.dice.choice([nodes.freeze, nodes.power_off])(stage, node)
         wait_for_next_boot(stage, node, boot)
         stage.pause(6, 8)
+    restart_if_it_quits(stage, node)
+
+
+def restart_if_it_quits(stage: Stage, node: str) -> None:
     if stage.until(lambda: node not in stage.recorder.having("pacemaker"), nodes.LOSS_S):
         stage.pause(5, 10)
         nodes.start_cluster(stage, node)

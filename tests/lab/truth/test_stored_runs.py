@@ -3,10 +3,10 @@
 import pytest
 
 from tests.lab.truth.forms import Form
-from tests.lab.truth.plan import HISTORY, STORIES
+from tests.lab.truth.plan import FIRST_HISTORY, HISTORY, STORIES
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.store import STORED
-from tests.lab.truth.trial import verdicts_on
+from tests.lab.truth.trial import verdicts_on, verdicts_on_accounts
 from tests.support.long_cases import first_is_quick
 
 pytestmark = [pytest.mark.cases, pytest.mark.bulk]
@@ -27,3 +27,11 @@ def test_no_fact_is_false_or_missing(run, form):
     verdicts = verdicts_on(run, form)
     assert verdicts
     assert [str(verdict) for verdict in verdicts if verdict.is_failure] == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("run", [run for run in RUNS if int(run.name) >= FIRST_HISTORY], ids=lambda run: run.name)
+def test_the_accounts_tell_what_was_done_in_every_form(run):
+    verdicts = list(verdicts_on_accounts(run))
+    assert {form for form, _ in verdicts} >= {"whole", "logs", "syslog", "seconds", "skewed", "rotated", "node01"}
+    assert [f"{form}: {verdict}" for form, verdict in verdicts if verdict.is_failure] == []

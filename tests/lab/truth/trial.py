@@ -1,19 +1,27 @@
-"""Has this checkout's ha-report read a run, in this process, and judges its facts."""
+"""Has this checkout's ha-report read a run, in this process, and judges its facts and accounts."""
 
 import tempfile
+from collections.abc import Iterator
 from datetime import timezone
 from pathlib import Path
 from typing import Any
 
+from ha_report.content.incident_list.entries import incident_entries, planned_entries
+from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.reading import read_cluster_data
 from reports.exports.report_json import fact_entry
+from tests.incidents.agreement import LEAD_IN_S
+from tests.incidents.bundle_forms import COMPLETE_FORMS, SKEW_S, forms_of
 from tests.lab.truth.forms import LOGS, Form, unpack
 from tests.lab.truth.judge import Verdict, judge
+from tests.lab.truth.of_accounts import Account, AccountJudge, Coverage, Link
 from tests.lab.truth.of_incidents import judge_incidents
 from tests.lab.truth.recording import Recording
+from tests.lab.truth.steps import steps_of
+from tests.lab.truth.world import World
 
 
 def told_of(folder: Path) -> tuple[list[dict[str, Any]], list[Incident]]:
@@ -31,3 +39,34 @@ def verdicts_on(run: Path, form: Form) -> list[Verdict]:
     if form is not Form.WHOLE:
         return list(judge(facts, recording))
     return [*judge(facts, recording, logged), *judge_incidents(incidents, recording)]
+
+
+def accounts_in(folder: Path) -> list[Account]:
+    """Return the accounts of the incidents, then those of the planned work."""
+    with read_cluster_data([str(folder)], timezone.utc, lambda _line: None, jobs=1) as (data, _problems):
+        facts = {fact.id: fact for fact in facts_of(data)}
+        entries = *incident_entries(data, findings_of(data)), *planned_entries(data)
+        return [[Link.of(link, facts) for link in entry.account] for entry in entries]
+
+
+def verdicts_on_accounts(run: Path) -> Iterator[tuple[str, Verdict]]:
+    """Judge the accounts of a history, from the whole bundle and from each of its forms, which is named."""
+    recording = Recording(run)
+    if not (incidents := recording.did("incident")):
+        return
+    steps = steps_of(World(recording))
+    coverages = {"whole": Coverage.WHOLE} | dict.fromkeys([*COMPLETE_FORMS, "skewed"], Coverage.ALL_LOGS)
+    with tempfile.TemporaryDirectory() as scratch:
+        whole = unpack(run, Form.WHOLE, Path(scratch))
+        forms = forms_of(whole, incidents[-1].moment.earliest - LEAD_IN_S, Path(scratch))
+        for name, folder in [("whole", whole), *forms]:
+            account_judge = AccountJudge(steps, coverages.get(name, Coverage.PART), SKEW_S if name == "skewed" else 0)
+            yield from ((name, verdict) for verdict in account_judge.verdicts(accounts_in(folder)))
+
+
+def all_verdicts(run: Path, forms: list[Form]) -> Iterator[tuple[str, Verdict]]:
+    """Yield each verdict with the name of its form.  The accounts are judged along with the whole bundle."""
+    for form in forms:
+        yield from ((form.value, verdict) for verdict in verdicts_on(run, form))
+    if Form.WHOLE in forms:
+        yield from ((f"account, {name}", verdict) for name, verdict in verdicts_on_accounts(run))
