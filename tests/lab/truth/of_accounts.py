@@ -104,7 +104,10 @@ class AccountJudge:
 
     def verdict_on(self, link: Link, account: Account) -> Verdict:
         if link.holds and link.kind != "unseen":
-            return Verdict(Grade.FALSE, f"{link} holds at the end", "everything had been repaired")
+            lasts = any(step.moment.latest == math.inf for step in self.told_by(link))
+            if lasts and link.role == "aftermath":  # no obstacle, as a history ends with all services running
+                return Verdict(Grade.TRUE, str(link))
+            return Verdict(Grade.FALSE, f"{link} holds at the end", "it held nothing up" if lasts else "it was over")
         if link.kind in UNJUDGED or not link.has_time:
             return Verdict(Grade.UNDECIDED, str(link))
         steps = self.told_by(link)

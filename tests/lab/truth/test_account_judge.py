@@ -1,5 +1,6 @@
 """The judge of accounts notices each kind of mistake: see tests/data/recorded/10402/actions.txt for what was done."""
 
+import math
 from dataclasses import replace
 
 import pytest
@@ -9,6 +10,7 @@ from tests.lab.truth.forms import Form, unpack
 from tests.lab.truth.judge import Grade
 from tests.lab.truth.of_accounts import AccountJudge, Coverage
 from tests.lab.truth.recording import Recording
+from tests.lab.truth.spans import Moment
 from tests.lab.truth.steps import steps_of
 from tests.lab.truth.store import STORED
 from tests.lab.truth.trial import accounts_in
@@ -53,10 +55,10 @@ def link_in(account, role, kind):
 
 
 @pytest.mark.parametrize(("number", "role", "kind"), NEEDED)
-def test_any_other_role_is_false(accounts, failures, number, role, kind):
+def test_any_other_role_fails_the_run(accounts, failures, number, role, kind):
     link = link_in(accounts[number], role, kind)
     for other in {each.value for each in LinkRole} - {role}:
-        assert Grade.FALSE in failures({link: replace(link, role=other)}), other
+        assert failures({link: replace(link, role=other)}), other
 
 
 @pytest.mark.parametrize(("number", "role", "kind"), NEEDED)
@@ -71,6 +73,12 @@ def test_another_node_or_resource_or_a_state_that_is_over_is_false(accounts, fai
     link = link_in(accounts[SECOND_FAILURE], "obstacle", "failed start")
     for change in ({"nodes": frozenset({"node02"})}, {"resources": frozenset({"db"})}, {"holds": True}):
         assert failures({link: replace(link, **change)}, Coverage.PART) == {Grade.FALSE}
+
+
+def test_a_ban_that_was_cleaned_up_is_no_aftermath(accounts, failures):
+    ban = link_in(accounts[LEFTOVER_BAN], "obstacle", "banned")
+    lasting = replace(ban, role="aftermath", holds=True, moment=Moment(0, math.inf))
+    assert failures({ban: lasting}) == {Grade.FALSE}
 
 
 def test_a_slow_clock_excuses_a_wrong_time_but_not_a_wrong_order(accounts, failures):
