@@ -5,6 +5,8 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -30,6 +32,7 @@ from ha_report.wording.labels import OTHER_LABEL
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar
 from ha_report.wording.times import time_formatter
 
+_SILENCES = (Onset.ABRUPT.value, Onset.LOST.value)  # how a reset looks without the request for it
 _IMPLIED_ABSENCES = (Onset.FENCED.value, Onset.UNKNOWN.value, Onset.LEFT.value)
 
 
@@ -80,8 +83,14 @@ def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]
     """Yield the troubles after the onset, without the absences that a fencing implies."""
     fenced = {fact.node for fact in incident.troubles if fact.kind in (FactKind.FENCED, FactKind.FENCING_NOTIFIED)}
     first = set(ids_of(onset))
+    failed_stops_us: dict[str | None, int] = {}
     for fact in incident.troubles:
-        is_implied = fact.how == Onset.UNKNOWN.value or (fact.how == Onset.LEFT.value and fact.node in fenced)
+        if fact.kind is FactKind.FAILED and fact.detail == "stop":
+            failed_stops_us[fact.node] = order_of(fact)
+        is_reset = fact.how in _SILENCES and order_of(fact) - failed_stops_us.get(fact.node, 0) <= SETTLED
+        is_implied = fact.how == Onset.UNKNOWN.value or (
+            fact.node in fenced and (is_reset or fact.how == Onset.LEFT.value)
+        )
         if not (fact.id in first or is_fencing(fact) or is_implied):
             yield fact
 
@@ -128,20 +137,37 @@ def _role_of(data: ClusterData, incident: Incident, trouble: Fact) -> LinkRole:
         return LinkRole.OBSTACLE
     if trouble.kind in (FactKind.FENCING_NOTIFIED, FactKind.RAN_TWICE):
         return LinkRole.AFTERMATH
-    if is_spontaneous(trouble) and not any(_was_down_before(outage, trouble) for outage in incident.outages):
+    is_new = is_spontaneous(trouble) or (trouble.detail == "stop" and _follows_calm(incident, trouble))
+    if is_new and not any(_was_down_before(outage, trouble) for outage in incident.outages):
         return LinkRole.FAULT
     service = service_of(data, trouble.resource) if trouble.resource else None
     for outage in reversed(incident.outages):
         is_waiting = outage.end is None or order_of(trouble) <= max(fact.span[1] for fact in outage.facts)
         if is_waiting and (service is None or service.name == outage.service):
             return LinkRole.AFTERMATH if _is_of_spare_copy(data, trouble, outage) else LinkRole.OBSTACLE
-    return LinkRole.AFTERMATH
+    return LinkRole.OBSTACLE if service and _was_awaited(data, trouble) else LinkRole.AFTERMATH
+
+
+def _follows_calm(incident: Incident, trouble: Fact) -> bool:
+    """Say whether the cluster had had the time to settle since the trouble before."""
+    return not any(0 <= order_of(trouble) - order_of(fact) <= SETTLED for fact in incident.troubles if fact != trouble)
+
+
+def _was_awaited(data: ClusterData, failure: Fact) -> bool:
+    """Say whether a step towards a role failed while no other node is known to have had that role."""
+    if failure.detail not in ("start", "promote", "demote"):
+        return False
+    kind = FactKind.RAN if failure.detail == "start" else FactKind.PROMOTED
+    runs = facts_during(data, (order_of(failure), order_of(failure)), kind)
+    return not any(run.resource == failure.resource and run.node != failure.node for run in runs)
 
 
 def _was_down_before(outage: ServiceOutage, trouble: Fact) -> bool:
-    """Say whether a trouble came in the middle of an outage."""
-    return order_of(outage.facts[0]) < trouble.span[0] and order_of(trouble) <= max(
-        fact.span[1] for fact in outage.facts
+    """Say whether a trouble came in the middle of an outage.  A service that is only unseen may have recovered."""
+    return any(
+        order_of(fact) < trouble.span[0] and order_of(trouble) <= fact.span[1]
+        for fact in outage.facts
+        if fact.kind is not FactKind.UNSEEN
     )
 
 
