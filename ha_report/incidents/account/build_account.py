@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.time_tolerances import CLOCK_SKEW
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_RESULT_SPREAD
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
@@ -47,7 +47,7 @@ def account_of(
         consequences = [link for link in consequences if link.kind not in (FactKind.STANDBY, FactKind.MAINTENANCE)]
     lasting = [link for link in consequences if link.holds and link.kind not in OUTAGES]
     others = [*_untold(obstacles, [*triggers, *lasting]), *repairs, *consequences]
-    later = sorted([*troubles, *map(ExplainedLink, others)], key=lambda each: _position(each.link))
+    later = sorted([*troubles, *map(ExplainedLink, others)], key=lambda each: _position_among(others, each.link))
     return IncidentAccount((*map(ExplainedLink, triggers), fault, *later))
 
 
@@ -72,6 +72,15 @@ def _consequences(data: ClusterData, incident: Incident) -> list[AccountLink]:
 
 def _position(link: AccountLink) -> tuple[int, int]:
     return link.time.time_us or END_OF_TIME, _ROLES_AT_ONE_TIME.index(link.role)
+
+
+def _position_among(others: Sequence[AccountLink], link: AccountLink) -> tuple[int, int]:
+    """Place a node's exit after the fencing that it heard of, which another node may have logged a moment later."""
+    time_us, rank = _position(link)
+    if link.kind is FactKind.FENCING_NOTIFIED:
+        fencings = (_position(each)[0] for each in others if each.kind is FactKind.FENCED and each.node == link.node)
+        time_us = next((each for each in fencings if 0 < each - time_us <= FENCING_RESULT_SPREAD), time_us)
+    return time_us, rank
 
 
 def _precedes(link: AccountLink, fault: AccountLink) -> bool:
