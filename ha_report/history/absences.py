@@ -270,6 +270,9 @@ def _exited_on_late_fencing_notice(data: ClusterData, absence: Absence, run: Awa
     has_restarted = logged_by(data, absence.node, time_us - NEW_MEMBERSHIP, time_us, "stack-started")
     if run.before and was_notified and has_restarted:
         return True
+    is_clean_exit = absence.departure is not None and absence.departure.kind == "shutdown"  # so it was not reset now
+    if is_clean_exit and absence.periods[0].state == Membership.FENCED and run.before and absence.request:
+        return is_later(run.before.begin_us, absence.request.time_us)
     has_just_joined = run.before is not None and is_same_or_later(run.before.begin_us, time_us - ONE_MOMENT)
     results = logged_about(data, absence.node, time_us - ONE_MOMENT, time_us, "fencing-result")
     return has_just_joined and absence.periods[0].state == Membership.SHUT_DOWN and any(map(fencing_succeeded, results))
