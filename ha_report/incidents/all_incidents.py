@@ -13,6 +13,7 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.time_bounds import Bounds, first_of, within
 from ha_report.history.transitions import decision_to_stop
+from ha_report.incidents.client_services import family_of
 from ha_report.incidents.linked_sets import representatives
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.outage_phases import PhaseKind, phases_of
@@ -23,7 +24,7 @@ from ha_report.incidents.planned_work import (
     request_before,
     return_before,
 )
-from ha_report.incidents.recorded_reasons import aborting_failure, decision_to_strand
+from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure, decision_to_strand
 from ha_report.incidents.service_downtime import service_outages
 from ha_report.incidents.trouble_pieces import TroublePiece, outage_piece, trouble_pieces
 
@@ -152,6 +153,8 @@ def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
         first = piece.outage.facts[0]
         if first.follows is None and (failure := aborting_failure(data, first)):
             yield holders[failure.id], position
+        elif first.follows is None and (repaired := _failure_under_repair(data, first)) in holders:
+            yield holders[repaired], position
         for fact in piece.outage.facts:
             if fact.how == "no quorum" and fact.follows:
                 yield holders.setdefault(fact.follows, position), position
@@ -171,6 +174,17 @@ def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterat
             runs = facts_during(data, (pieces[before].end_us, piece.begin_us), FactKind.RAN)
             if all(run.resource != resource for run in runs):
                 yield before, position
+
+
+def _failure_under_repair(data: ClusterData, stop: Fact) -> str | None:
+    """Return the id of a trouble, if a change to the service that it had brought down made the cluster stop another."""
+    change = aborting_change(data, stop)
+    if change is None or change.resource is None:
+        return None
+    family = family_of(data, change.resource)
+    outages = facts_during(data, (order_of(change), order_of(change)), FactKind.DOWN)
+    failed = (fact for fact in outages if fact.how == "failure" and order_of(fact) < order_of(change))
+    return next((fact.follows for fact in failed if family_of(data, str(fact.resource)) == family), None)
 
 
 def _links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
