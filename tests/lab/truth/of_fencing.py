@@ -79,7 +79,9 @@ def notified(claim: Claim, world: World) -> str | None:
     earlier = [time for time in fencings if time.earliest <= claim.begin.latest]
     if not earlier:
         return "it had not been fenced"
-    since = Moment(max(time.earliest for time in earlier) - tolerances.FENCE_TIMEOUT_S, claim.begin.latest)
+    answered = max(time.earliest for time in earlier)
+    begins = [call.begin for call in world.recording.switchings(claim.node) if call.end == answered]
+    since = Moment(min([answered - tolerances.FENCE_TIMEOUT_S, *begins]), claim.begin.latest)
     has_booted = any(power.begin.meets(since) for power in world.recording.up("power", claim.node))
     truth = "after boot" if has_booted else "kept running"
     return None if claim.how in ("", truth) else f"it was notified so: {truth}"
