@@ -75,6 +75,8 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
     arrival = transfers.get(last.id) or run_after(data, last)
     if arrival is None:
         return None
+    if last.kind is FactKind.UNSEEN and arrival.kind is FactKind.RAN and arrival.begin.earliest_us is None:
+        return None  # another copy, which may have been running all along
     moves = [transfers[fact.id] for fact in outage.facts if fact.id in transfers]
     told = [arrival] if arrival.kind is FactKind.PROMOTED else _arrived_together(data, outage, arrival, moves)
     statement = statement_of(
