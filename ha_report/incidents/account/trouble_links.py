@@ -32,7 +32,6 @@ from ha_report.wording.labels import OTHER_LABEL
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar
 from ha_report.wording.times import time_formatter
 
-_SILENCES = (Onset.ABRUPT.value, Onset.LOST.value)  # how a reset looks without the request for it
 _IMPLIED_ABSENCES = (Onset.FENCED.value, Onset.UNKNOWN.value, Onset.LEFT.value)
 
 
@@ -87,12 +86,18 @@ def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]
     for fact in incident.troubles:
         if fact.kind is FactKind.FAILED and fact.detail == "stop":
             failed_stops_us[fact.node] = order_of(fact)
-        is_reset = fact.how in _SILENCES and order_of(fact) - failed_stops_us.get(fact.node, 0) <= SETTLED
-        is_implied = fact.how == Onset.UNKNOWN.value or (
-            fact.node in fenced and (is_reset or fact.how == Onset.LEFT.value)
-        )
-        if not (fact.id in first or is_fencing(fact) or is_implied):
+        stops_us = (failed_stops_us.get(node, 0) for node in _silent_nodes(fact) if node in fenced)
+        is_reset = any(order_of(fact) - stop_us <= SETTLED for stop_us in stops_us)
+        is_implied = fact.how == Onset.UNKNOWN.value or (fact.how == Onset.LEFT.value and fact.node in fenced)
+        if not (fact.id in first or is_fencing(fact) or is_implied or is_reset):
             yield fact
+
+
+def _silent_nodes(trouble: Fact) -> tuple[str | None, ...]:
+    """Return the nodes whose reset would look like this trouble, in files that lack the request for it."""
+    if trouble.kind is FactKind.LINK_DOWN:
+        return trouble.node, *trouble.others
+    return (trouble.node,) if trouble.how in (Onset.ABRUPT.value, Onset.LOST.value) else ()
 
 
 def _with_similar_joined(groups: Sequence[list[Fact]]) -> list[list[Fact]]:
