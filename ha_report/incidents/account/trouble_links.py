@@ -160,8 +160,8 @@ def _follows_calm(incident: Incident, trouble: Fact) -> bool:
 
 def _was_awaited(data: ClusterData, failure: Fact) -> bool:
     """Say whether a step towards a role failed while no other node is known to have had that role."""
-    if failure.detail not in ("start", "promote", "demote"):
-        return False
+    if failure.detail not in ("start", "promote"):
+        return failure.detail == "demote"  # the next promotion waits for it
     kind = FactKind.RAN if failure.detail == "start" else FactKind.PROMOTED
     runs = facts_during(data, (order_of(failure), order_of(failure)), kind)
     return not any(run.resource == failure.resource and run.node != failure.node for run in runs)
