@@ -15,6 +15,21 @@ from collectors.recorder.processes import scheduled_s, uptime_s
 from collectors.recorder.store import Store
 from ha_report.files.recorder_format import TICK_S, UNIT, Fields, record_line
 
+_CORE_SHARE, _SAVED_CPU_S = 0.2, 2.0
+
+
+class ProcessorBudget:
+    """Keeps the recorder to its share of a core, also where its unit can have no quota."""
+
+    def __init__(self) -> None:
+        self._left_s, self._used_s = _SAVED_CPU_S, 0.0
+
+    def allows_work(self, used_s: float) -> bool:
+        """Say, once per tick, whether time is left; `used_s` is the processor time since the start."""
+        self._left_s = min(_SAVED_CPU_S, self._left_s + _CORE_SHARE * TICK_S - (used_s - self._used_s))
+        self._used_s = used_s
+        return self._left_s > 0
+
 
 class Lateness:
     """Measures how late each tick is, apart from what the recorder's own processor limit explains."""
@@ -64,9 +79,10 @@ def _tick(store: Store) -> None:
     daemons, top_users = Daemons(), TopUsers(store.write)
     operations = Operations(daemons, store.write)
     check, search = BackgroundTask(operations.check), BackgroundTask(top_users.search)
-    counters = read_counters()
+    counters, budget = read_counters(), ProcessorBudget()
     while not store.is_removed:
-        check.start()
+        if budget.allows_work(sum(os.times()[:4])):  # with that of systemctl
+            check.start()
         time.sleep(TICK_S)
         before, counters = counters, read_counters()
         sample = lateness.measure() | measures_between(before, counters) | {"corosync": daemons.corosync_state()}

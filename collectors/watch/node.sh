@@ -30,7 +30,7 @@ install_watch() {
     printf '%s\n' "$alert" >"$home/alert" || exit
     # The caller controls only one line of standard input; sudo resets the environment.
     printf '#!/bin/sh\nexec "%s" watch gather --keep %s\n' "$program" "$keep${options:+ $options}" >"$home/gather" || exit
-    chmod 755 "$home/alert" "$home/gather"
+    chmod 755 "$home" "$home/alert" "$home/gather"
     allow_gathering
 }
 
@@ -56,12 +56,22 @@ try_gathering() {
     (cd / && setsid su -s /bin/sh -c "$home/alert try" hacluster) </dev/null 2>&1
 }
 
+# Prints the unit's limit on processor time.  With any such limit, systemd gives every service a cpu cgroup of its own.  If
+# the kernel budgets real time by group, as that of RHEL 8 does, corosync, sbd or multipathd can then be refused their priority.
+# The arguments are the root of the cgroups, and the places of the kernel's configuration.
+processor_quota() {
+    [ ! -e "$1/cpu/cpu.rt_runtime_us" ] || return 0
+    shift
+    gzip -cdf "$@" 2>/dev/null | grep -q '^CONFIG_RT_GROUP_SCHED=y' || echo CPUQuota=20%
+}
+
 install_recorder() {
     umask 022
     [ -x "$program" ] || program=$(command -v ha-report) || fail 'ha-report is not installed'
     "$program" watch record --help </dev/null >/dev/null 2>&1 || fail "$program has no recorder: it is too old"
     [ -d /run/systemd/system ] || fail "there is no systemd; have your init system run this as root: $program watch record"
     printf '%s\nExecStart="%s" watch record\n' "$unit_text" "$(printf %s "$program" | sed 's/%/%%/g')" >"$unit_file" || exit
+    processor_quota /sys/fs/cgroup /proc/config.gz "/boot/config-$(uname -r)" >>"$unit_file"
     # The name of MemoryMax before systemd 231; later versions warn of it.
     [ "$(systemctl --version | sed -n '1s/^systemd \([0-9]*\).*/\1/p')" -ge 231 ] || echo MemoryLimit=64M >>"$unit_file"
     refusal=$({ systemctl -q enable $unit && systemctl restart $unit; } </dev/null 2>&1) || fail "$refusal"

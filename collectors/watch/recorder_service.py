@@ -9,7 +9,7 @@ from ha_report.files.recorder_format import UNIT
 UNIT_FILE = Path("/etc/systemd/system") / UNIT
 # No setting here gives it a mount namespace, as ProtectSystem would: that can keep a file system or a DRBD device busy
 # after the cluster has unmounted it.  CAP_SYS_PTRACE opens /proc/PID of other users; the filter forbids attaching.
-# node.sh adds ExecStart.
+# node.sh adds ExecStart and, where it is safe, CPUQuota.
 UNIT_TEXT = """\
 [Unit]
 Description=ha-report recorder
@@ -22,7 +22,6 @@ Restart=on-failure
 RestartSec=30
 TimeoutStopSec=5
 UMask=0077
-CPUQuota=20%
 MemoryMax=64M
 MemorySwapMax=0
 TasksMax=32

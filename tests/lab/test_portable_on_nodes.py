@@ -30,5 +30,7 @@ def test_it_collects_from_all_nodes_and_sets_up_automatic_collection(unpacked):
     try:
         unpacked("exec", "node01", PROGRAM, "watch", "on")  # which calls the program as the alert agent will
         assert PROGRAM in unpacked("exec", "node02", "cat", "/var/lib/ha-report/gather")
+        unpacked("exec", "node01", "timeout", "--preserve-status", 20, PROGRAM, "watch", "record")
+        assert "Z sample " in unpacked("exec", "node01", "cat", "/var/lib/ha-report/records/0000000001.txt")
     finally:
         unpacked("exec", "node01", PROGRAM, "watch", "off")

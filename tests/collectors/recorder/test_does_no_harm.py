@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from collectors.recorder import cgroups, kernel_files, service, store
-from collectors.watch.recorder_service import recorder_command
+from collectors.watch.recorder_service import UNIT_TEXT, recorder_command
 from tests.support.paths import ROOT
 
 PRELUDE = """set -e
@@ -156,3 +156,28 @@ def test_a_second_recorder_is_refused_and_the_first_ends_with_its_directory(tmp_
     folder.rmdir()
     records.write("more\n")
     assert any(time.sleep(0.01) or records.is_removed for _ in range(3000))
+
+
+@pytest.mark.parametrize(
+    ("file", "text", "has_quota"),
+    [
+        ("cpu/cpu.rt_runtime_us", "950000", False),
+        ("config", "CONFIG_RT_GROUP_SCHED=y", False),
+        ("config", "# CONFIG_RT_GROUP_SCHED is not set", True),
+    ],
+)
+def test_its_quota_costs_no_service_its_real_time_priority(tmp_path, file, text, has_quota):
+    (tmp_path / "cpu").mkdir()
+    (tmp_path / file).write_text(f"{text}\n")
+    command = ["sh", "-c", '. "$0"; processor_quota . missing.gz config', ROOT / "collectors/watch/node.sh"]
+    added = subprocess.check_output(command, cwd=tmp_path, text=True)
+    assert ("CPU" in UNIT_TEXT + added) is has_quota
+
+
+@pytest.mark.parametrize(("look_s", "share"), [(0.1, 0.05), (3, 0.2)])
+def test_without_a_quota_it_keeps_to_a_fifth_of_a_core(look_s, share):
+    budget, used_s = service.ProcessorBudget(), 0
+    for _ in range(500):
+        if budget.allows_work(used_s):
+            used_s += look_s
+    assert used_s / (500 * service.TICK_S) == pytest.approx(share, rel=0.03)
