@@ -117,12 +117,14 @@ def list_bundles() -> None:
 
     Whether the recorder runs is printed to standard error.
     """
-    if not installation.HOME.is_dir():
+    records, folder = installation.HOME / RECORDS_FOLDER, installation.HOME / BUNDLES_FOLDER
+    only_records = os.access(records, os.F_OK) and not folder.exists()  # as after `watch record`
+    if only_records or not installation.HOME.is_dir():
         click.echo("Automatic collection is off. To enable it, run: ha-report watch on")
-        return
-    bundles = one_bundle_per_incident.bundles_in(installation.HOME / BUNDLES_FOLDER)
-    click.echo("\n".join(map(str, bundles)) or "Nothing has failed since automatic collection was enabled.")
-    click.echo(recorder_service.recorder_state(installation.HOME / RECORDS_FOLDER), err=True)
+    else:
+        bundles = one_bundle_per_incident.bundles_in(folder)
+        click.echo("\n".join(map(str, bundles)) or "Nothing has failed since automatic collection was enabled.")
+    click.echo(recorder_service.recorder_state(records), err=True)
 
 
 @watch.command(hidden=True)

@@ -39,3 +39,11 @@ def test_the_latest_bundle_is_listed_last(home):
 def test_a_failure_after_it_was_switched_off_gathers_nothing(home):
     done = CliRunner().invoke(watch, ["gather"], input="start of r_ip failed on node01\n")
     assert (done.exit_code, done.output, home.exists()) == (0, "", False)
+
+
+def test_a_recorder_alone_is_no_sign_that_nothing_has_failed(home):
+    (home / "records").mkdir(parents=True)
+    (home / "records/0000000001.txt").write_text("format 1\n")
+    result = CliRunner().invoke(watch, ["list"])
+    assert result.stdout.startswith("Automatic collection is off")
+    assert "The recorder is running" in result.stderr
