@@ -7,6 +7,8 @@ from datetime import datetime, timedelta
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.nodes.metric_series import all_metrics
+from ha_report.cluster.nodes.recorder_lines import records_of
 from ha_report.commands.main import main
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.times import SECOND, instant
@@ -121,3 +123,14 @@ def test_an_undated_line_is_dated_by_close_neighbours(tmp_path, next_time, is_da
 def test_why_does_not_say_that_a_resource_runs_during_its_outage(time, runs):
     answer = run("why", ROOT / "ha_report/demo/morning", "shop", "--at", time, "--timezone", "UTC")
     assert answer.startswith("shop runs on") is runs
+
+
+def test_records_and_measures_follow_the_corrected_clock(morning):
+    shift_clock(morning / "node02", 7)
+    for node, second in (("node01", 10), ("node02", 17)):
+        sample = f"2026-12-28T13:52:{second}.000Z sample span=2 steal=9 ;"
+        (morning / node / "recorder.txt").write_text(f"# ha-report: recorder\nformat 1\n{sample}\n")
+    with data_of(morning) as data:
+        first, second = all_metrics(data)
+        assert first.begin_us == second.begin_us
+        assert first.end_us == second.end_us == records_of(data, "node02")[0].time_us

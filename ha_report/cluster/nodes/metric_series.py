@@ -27,12 +27,13 @@ def series_around(data: ClusterData, node: str, time_us: int) -> Iterator[list[M
 
 @per_cluster
 def _series(data: ClusterData, node: str, reach_us: int, window: Window) -> list[list[Metric]]:
+    begin_us, end_us = _on_any_clock(data, window)
     files = (
         file
         for file, owner in _nodes_of_files(data).items()
         if owner in (node, None)
         and data.metric_files[file].reach_us == reach_us
-        and data.metric_files[file].period.meets(window.begin_us or START_OF_TIME, window.end_us or END_OF_TIME)
+        and data.metric_files[file].period.meets(begin_us or START_OF_TIME, end_us or END_OF_TIME)
     )
     samples = _in_order(sample for file in files for sample in _samples(data, file, window) if sample.node == node)
     return list(grouped(samples, lambda sample: (sample.measure, sample.device)).values())
@@ -52,10 +53,19 @@ def _samples(data: ClusterData, file: str, window: Window) -> Iterator[Metric]:
         return _nodes_of_files(data)[file] or (host and aliases_among([host], nodes).get(host, host))
 
     source = data.metric_files[file]
-    for sample in source.parse(source.text(), window):
+    for sample in source.parse(source.text(), _on_any_clock(data, window)):
         node = node_of(sample.node)
-        if window.meets(sample.begin_us, sample.end_us) and node not in data.other_hosts:
-            yield sample if node == sample.node else sample._replace(node=node)
+        shift_us = data.clock_shifts.get(node or "", 0)
+        begin_us, end_us = sample.begin_us + shift_us, sample.end_us + shift_us
+        if window.meets(begin_us, end_us) and node not in data.other_hosts:
+            is_changed = shift_us or node != sample.node
+            yield sample._replace(node=node, begin_us=begin_us, end_us=end_us) if is_changed else sample
+
+
+def _on_any_clock(data: ClusterData, window: Window) -> Window:
+    """Widen a window by the largest correction of a clock, as the files have each node's own times."""
+    margin_us = max(map(abs, data.clock_shifts.values()), default=0)
+    return Window(window.begin_us and window.begin_us - margin_us, window.end_us and window.end_us + margin_us)
 
 
 def _in_order(samples: Iterable[Metric]) -> list[Metric]:
