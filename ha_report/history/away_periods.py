@@ -10,6 +10,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeInde
 from ha_report.cluster.grouping import Row
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.partitions import Partition, partitions
+from ha_report.cluster.nodes.signs_of_life import last_event_logged_by
 from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.history.model import Membership, NodePeriod
 from ha_report.history.periods import history_of
@@ -35,7 +36,7 @@ def away_periods(data: ClusterData, node: str) -> Iterator[AwayPeriods]:
     for is_member, group in groupby(indexes, key=lambda index: _is_member(data, periods[index])):
         run = list(group)
         if is_member:
-            if periods[run[0]].is_exact:
+            if periods[run[0]].is_exact or _is_in_own_log(data, periods[run[0]]):
                 joined_us = periods[run[0]].begin_us or joined_us
             continue
         first = next((index for index in run if _begins_absence(data, periods, index)), None)
@@ -43,6 +44,14 @@ def away_periods(data: ClusterData, node: str) -> Iterator[AwayPeriods]:
             after = periods[run[-1] + 1] if run[-1] + 1 < len(periods) else None
             before = periods[first - 1] if first else None
             yield AwayPeriods(before, tuple(periods[first : run[-1] + 1]), after, joined_us)
+
+
+def _is_in_own_log(data: ClusterData, period: NodePeriod) -> bool:
+    """Say whether the node itself logged a line as a period began.  The view of others can be out of date."""
+    if period.begin_us is None:
+        return False
+    line = last_event_logged_by(data, period.node, period.begin_us)
+    return line is not None and line.time_us == period.begin_us
 
 
 def _is_member(data: ClusterData, period: NodePeriod) -> bool:

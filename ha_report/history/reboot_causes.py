@@ -141,7 +141,8 @@ def boot_ends(data: ClusterData) -> dict[Boot, BootEnd]:
 def boot_after(data: ClusterData, departure: Departure) -> Boot | None:
     """Return the first boot of a node that left, if its cluster has not started in between."""
     starts = written_by(data, departure.node, ("stack-started",))
-    joined = timed_between(starts, departure.time_us - LONGEST_TOKEN, departure.time_us - EARLIEST_JOIN)
+    running = written_by(data, departure.node, ("stack-started", "controller-state"))  # a log can begin after the start
+    joined = timed_between(running, departure.time_us - LONGEST_TOKEN, departure.time_us - EARLIEST_JOIN)
     since_us = max([departure.time_us - LONGEST_TOKEN, departure.since_us, *(start.time_us for start in joined)])
     boot = next_boot(data, departure.node, since_us)
     if boot is None or boot.time_us > (departure.back_us or END_OF_TIME):

@@ -5,6 +5,10 @@ from click.testing import CliRunner
 
 import ha_report
 from ha_report.commands.main import main
+from ha_report.history.absences import absences_of
+from ha_report.history.reboot_causes import boot_end_of
+from ha_report.times import instant
+from tests.support.cluster_data import data_of
 
 
 def stamp(second):
@@ -213,3 +217,28 @@ def test_the_trouble_of_an_earlier_boot_is_not_that_of_a_reset(show):
     boot = [logged(111, "app[3]: working"), logged(114, "kernel: Linux version 6.1.0-13-amd64 (gcc)")]
     text = show(record(*earlier, *ticks(108, 110), (116, "start uptime=2")), [STARTED, *boot], **LOSS)
     assert "ended abruptly" in text
+
+
+def test_a_suspended_process_does_not_wait_for_itself(show):
+    assert "ask waited for ask" not in show(record(*looks("wait=stopped")))
+
+
+def test_a_loss_is_not_dated_by_the_boots_before_the_node_s_log(show, tmp_path):
+    boots = [
+        "# ha-report: boots",
+        "$ journalctl --list-boots",
+        f"-2 {'a' * 32} Mon 2026-03-02 09:40:00 UTC Mon 2026-03-02 09:58:30 UTC",
+        f"-1 {'b' * 32} Mon 2026-03-02 09:59:00 UTC Mon 2026-03-02 10:01:35 UTC",
+        f" 0 {'c' * 32} Mon 2026-03-02 10:03:00 UTC Mon 2026-03-02 10:04:00 UTC",
+    ]
+    idle = logged(5, "pacemaker-controld[9]:  notice: State transition S_TRANSITION_ENGINE -> S_IDLE")
+    log = [
+        "2026-03-02T09:58:00.000+00:00 blue app[3]: working",
+        *LOSS["blue/messages"],
+        logged(240, "app[3]: done", "blue"),
+    ]
+    show(None, [STARTED, idle], **LOSS | {"blue/messages": log, "red/boots.txt": boots})
+    with data_of(tmp_path) as data:
+        [absence] = absences_of(data, "red")
+        ends = [*absence.boots, boot_end_of(data, absence.departure)]
+    assert [f"{instant(end.boot.time_us):%H:%M}" for end in ends] == ["10:03", "10:03"]

@@ -30,7 +30,9 @@ def recorded_clues(data: ClusterData, trouble: Trouble) -> Iterator[Clue]:
 def wait_sentence(wait: LastingWait) -> str:
     """Return which process waited for what, and how often the recorder saw that."""
     process = wait.chain[0]
-    if thing := awaited(wait):
+    if wait.kind in ("stopped", "frozen"):
+        clause = Phrase("{who} was {state}", who=process.word("program"), state=halted_state(wait.look, process))
+    elif thing := awaited(wait):
         clause = Phrase("{who} waited for {thing}", who=process.word("program"), thing=thing)
     else:
         clause = activity(wait)
