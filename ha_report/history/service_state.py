@@ -20,7 +20,7 @@ from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
 from ha_report.copies.drbd_health import blocked_devices, degraded_devices
 from ha_report.history.degraded_and_flapping import Degraded, Flapping, degraded_clones, flapping_services
-from ha_report.history.disabled_periods import DISABLED
+from ha_report.history.disabled_periods import DISABLED, REMOVED
 from ha_report.history.downtime import DOWN, UNSURE, Downtime, downtime, gaps_of
 from ha_report.history.final_status import Members, last_status, members_of
 from ha_report.history.hidden_resources import hidden_resources
@@ -112,6 +112,7 @@ def service_state(data: ClusterData, as_configured: frozenset[str] = frozenset()
     """
     history = history_of(data)
     names = {base_name(instance.id) for instance in data.resources} | down_resources(data)
+    names -= {name for name in names if history.disabled_or_removed(name) == REMOVED and is_down_now(data, name)}
     is_down = {name: is_down_now(data, name) for name in sorted(names)}
     stopped = [name for name in is_down if is_down[name]]
     running = {name for name in names if is_down[name] is False}

@@ -103,3 +103,37 @@ def test_a_path_named_status_is_still_shown(status):
     result = status()
     assert "Showing the path 'status'" in result.stderr
     assert "web" in result.stdout
+
+
+@pytest.fixture
+def stopped_cluster(tmp_path):
+    """Logs in which web fails, recovers and is deleted, and then the cluster is stopped."""
+    result = "pacemaker-controld[9]:  notice: Result of {} operation for web on red: {}"
+    started = {0: "pacemakerd[1]:  notice: Starting Pacemaker 2.1.5"}
+    stopped = {48: "pacemakerd[1]:  notice: Shutting down Pacemaker", 49: "pacemakerd[1]:  notice: Shutdown complete"}
+    story = {
+        10: result.format("start", "ok"),
+        20: result.format("monitor", "not running"),
+        21: result.format("stop", "ok"),
+        22: result.format("start", "ok"),
+        42: "pacemaker-based[4]:  info: -- /cib/configuration/resources/primitive[@id='web']",
+        43: result.format("stop", "ok"),
+    }
+    for node, lines in {"red": started | story | stopped, "blue": started | stopped}.items():
+        (tmp_path / node).mkdir()
+        log = "".join(f"2026-03-02T10:00:{second:02}+00:00 {node} {text}\n" for second, text in lines.items())
+        (tmp_path / node / "messages").write_text(log)
+    return lambda command: " ".join(CliRunner().invoke(main, [command, str(tmp_path)]).stdout.split())
+
+
+def test_a_clean_stop_is_no_part_of_a_failure_that_was_over(stopped_cluster):
+    assert "stopped on all nodes" in stopped_cluster("show")
+    assert "stopped on all nodes" not in stopped_cluster("list").partition("Planned work")[0]
+
+
+def test_a_deleted_resource_is_not_counted(stopped_cluster, tmp_path):
+    (tmp_path / "red/crm_mon.txt").write_text(
+        "Last updated: Mon Mar  2 10:00:25 2026\nCurrent DC: red - partition with quorum\n\n"
+        "Online: [ blue red ]\n\nFull list of resources:\n\n web\t(ocf::heartbeat:Dummy):\tStarted red\n"
+    )
+    assert "of 1 resources" not in stopped_cluster("show")

@@ -6,7 +6,10 @@ from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.diagnosis.claim_subjects import failures_of_each
 from ha_report.diagnosis.impact.from_facts import with_explained_facts
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import FactKind
 from ha_report.facts.of_failures import failed_facts
+from ha_report.history.absences import Onset
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.model import Incident
@@ -62,10 +65,18 @@ def _concurrent(data: ClusterData, finding: Finding) -> list[Incident]:
         candidates = [incident for incident in incidents_of(data) if incident.end_us is None]
     if finding.severity == "notice" and finding.claim.facts:  # such as an orderly shutdown near another trouble
         candidates = [each for each in candidates if not each.troubles]
+    elif _is_about_shutdown(data, finding):  # it cannot have held up a recovery that was complete
+        candidates = [each for each in candidates if each.lasts or not each.troubles]
     if finding.resource:
         family = family_of(data, finding.resource)
         candidates = [each for each in candidates if family in _families_by_number(data)[each.number]]
     return candidates[-1:]
+
+
+def _is_about_shutdown(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a finding names absent nodes, all of which were shut down on request."""
+    facts = (fact_with_id(data, fact_id) for fact_id in finding.claim.facts)
+    return {fact.how for fact in facts if fact.kind is FactKind.ABSENT} == {Onset.REQUEST.value}
 
 
 @per_window

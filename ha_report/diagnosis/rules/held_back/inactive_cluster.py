@@ -65,7 +65,7 @@ def cluster_stopped_findings(data: ClusterData) -> Iterator[Finding]:
         title=Phrase(
             "Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=abbreviated_list(nodes)
         ),
-        cause=Phrase("It was shut down cleanly on each of them. Nothing failed."),
+        cause=Phrase("It was shut down cleanly on each of them."),
         resource=down[0] if down else None,
         claim=Claim(
             resources=tuple(down),
