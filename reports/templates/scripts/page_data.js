@@ -58,3 +58,6 @@ const haReport = (() => {
       ),
   };
 })();
+
+// The toolbar of the browser version reaches it from outside the frame.
+window.haReport = haReport;
