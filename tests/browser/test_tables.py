@@ -108,7 +108,7 @@ def test_a_proof_leads_to_its_line_even_one_that_was_left_out(browser, pages):
     details.find_element(By.TAG_NAME, "summary").click()
     details.find_elements(By.TAG_NAME, "a")[20].click()
     [row] = seen(browser, ".events tr.target")
-    assert "pacemaker.log:21" in row.text
+    assert "pacemaker.log:21" in seen(browser, "#selected-line")[0].text
 
 
 def test_a_link_to_an_event_opens_the_page_at_it(browser, pages):
