@@ -7,7 +7,6 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import ROUNDING
-from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.course import RecoveryCourse
@@ -122,7 +121,7 @@ def _merged(links: Sequence[AccountLink]) -> Iterator[AccountLink]:
 def _detail(link: AccountLink, headlines: Collection[str]) -> str | None:
     if link.title:
         return None if link.title in headlines else short_title(link.title)
-    is_reason = link.role is LinkRole.OBSTACLE and link.kind in OUTAGES
+    is_reason = link.role is LinkRole.OBSTACLE and link.is_outage
     if is_reason or link.kind in (None, FactKind.CHANGED, FactKind.HELD):
         return link.statement.text
     return None
@@ -140,7 +139,7 @@ def _outage_bar(entry: IncidentEntry) -> OutageBar | None:
 def _state(entry: IncidentEntry) -> str:
     if entry.end_us and not entry.lasts:
         return "over"
-    lasting = {link.kind for link in entry.account if link.holds and link.kind in OUTAGES}
+    lasting = {link.kind for link in entry.account if link.holds and link.is_outage}
     return "down" if entry.so_far and lasting and FactKind.UNSEEN not in lasting else "unknown"
 
 

@@ -5,6 +5,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
+from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds
 from ha_report.results.finding import Finding
@@ -38,6 +39,11 @@ class AccountLink(NamedTuple):
     downtime: Bounds = Bounds()  # of the outage that it ended
     title: str | None = None  # of the finding that explains it
     proof: tuple[Evidence, ...] = ()  # of the title; masking needs the lines that it quotes
+
+    @property
+    def is_outage(self) -> bool:
+        """Whether it tells that a resource was, or may have been, out of service."""
+        return self.kind in OUTAGES
 
 
 class ExplainedLink(NamedTuple):
