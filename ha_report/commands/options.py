@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 ZONE_NAME = "zone name"  # the key of --timezone as it was typed, in the context's `meta`
 _MONTHS_NOTED = "months noted"  # also a key there
-ANY_PATH = click.Path(readable=False)  # checks nothing, but lets the shell complete paths
+ANY_PATH = click.Path(readable=False, path_type=str)  # checks nothing, but lets the shell complete paths
 FROM_FILES = "from the files, otherwise local"
 
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]

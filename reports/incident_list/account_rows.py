@@ -72,7 +72,7 @@ def screen_rows(
     """
     if entry is None:
         return []
-    stated = {fact for line in report.state_lines if line.kind == "bad" for fact in line.facts}
+    stated = {fact for line in report.state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
     stated.update(fact for link in entry.account if link.time.time_us and link.holds for fact in link.statement.facts)
     headlines = {verdict.headline, verdict.sentence}
     links = [link for link in entry.account if not _is_on_screen(link, stated, headlines)]

@@ -51,12 +51,12 @@ def read(screen, until=None):
 
 
 def test_a_piped_log_is_shown_in_the_pager_in_the_width_of_the_terminal():
-    with on_terminal(columns=120, rows=10, PAGER="sed s/^/paged:/") as (process, screen):
+    with on_terminal(columns=90, rows=10, PAGER="sed s/^/paged:/") as (process, screen):
         process.stdin.write(FAILED_START.encode())
         process.stdin.close()
         lines = read(screen).rpartition("\x1b[2K")[2].splitlines()
     assert all(line.startswith("paged:") for line in lines)
-    assert 100 < max(len(line.removeprefix("paged:")) for line in lines) <= 120
+    assert 80 < max(len(line.removeprefix("paged:")) for line in lines) <= 90
 
 
 @pytest.mark.parametrize(("no_color", "is_coloured"), [("", True), ("1", False)])

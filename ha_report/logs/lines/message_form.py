@@ -82,6 +82,7 @@ _AGENT_OUTPUT = lazy_compile(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")
 _ESCAPES_AND_CARETS = lazy_compile(r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)")
 _WORD = lazy_compile(r"[^\W\d_]{3,}")
 _DEBUG_SEPARATOR = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
+_EXCEPTION_PACKAGE = lazy_compile(r"^(?:[a-z_]\w{0,40}\.){1,8}(?=[A-Z]\w{0,80}: )")  # as in "urllib.error.URLError: "
 _INNER_ASIDE = lazy_compile(r"\([^()]+(?= \()")  # up to a parenthesis within another
 _SENTENCE_END = lazy_compile(r"[.;]\s")
 
@@ -139,6 +140,8 @@ def elide_middle(message: str, max_length: int) -> str:
 
 def elide_around_error(message: str, max_length: int) -> str:
     """Shorten a message like `elide_middle()`, but keep an error in its middle: "bind failed (98: in use (while …))"."""
+    if len(message) > max_length:
+        message = _EXCEPTION_PACKAGE.sub("", message)
     error = _INNER_ASIDE.search(message)
     if len(message) <= max_length or error is None or clarity(error[0]) <= clarity(message[error.end() :]):
         return elide_middle(message, max_length)
