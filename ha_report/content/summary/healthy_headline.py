@@ -128,11 +128,9 @@ def _short_explanation(finding: Finding) -> str:
     """Return the cause of a finding and the last sentence on its impact."""
     parts = [part for group in labelled_parts(finding) for part in group.parts]
     causes = [part.sentence for part in parts if part.aspect is Aspect.CAUSE]
-    effects = [
-        part.sentence
-        for part in parts
-        if part.aspect in (Aspect.IMPACT, Aspect.MEANING) and part.sentence.removesuffix(".") not in finding.title
-    ]
+    stated = {*finding.claim.facts[:1], *finding.claim.stated}
+    untold = (part for part in parts if not (part.facts and stated.issuperset(part.facts)))
+    effects = [part.sentence for part in untold if part.aspect in (Aspect.IMPACT, Aspect.MEANING)]
     return Phrase.joined([*causes, *effects[-1:]])
 
 

@@ -177,7 +177,7 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     is_at_end_of_files = end_us is None or end_us - first.time_us <= ONE_GATHERING
     if first.begin.earliest_us is None and first.follows is None and is_time_of_status and is_at_end_of_files:
         return None
-    return Bounds(first.begin.earliest_us or 0, first.time_us)
+    return Bounds(first.span[0], first.time_us)  # an open lower bound is worded as "or earlier"
 
 
 def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:

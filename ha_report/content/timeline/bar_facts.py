@@ -4,11 +4,12 @@ from collections.abc import Sequence
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.facts.all_facts import facts_of, facts_of_node, facts_of_resource
 from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
+from ha_report.history.time_bounds import first_of
 from ha_report.times import microseconds
 from reports.content.report_data import Bar, Lane
 
@@ -53,7 +54,9 @@ def _drawn_span(data: ClusterData, fact: Fact) -> tuple[int, int]:
     """Return the widest time span of a fact; if its earliest start is unknown, use the latest, to exclude earlier bars."""
     if fact.kind is FactKind.DOWN and fact.lasts:  # if its start is unknown, no earlier run is known either
         return fact.span
-    begin_us = fact.begin.earliest_us or fact.begin.latest_us or 0
+    begin_us = first_of(*fact.begin)
+    if begin_us is None:  # an undated fact may belong to any bar before its end
+        begin_us = START_OF_TIME
     end_us = (fact.end and fact.end.time_us) or END_OF_TIME
     if fact.kind is FactKind.RAN and fact.resource and fact.end and fact.end.latest_us is None:
         runs = _run_index(data, fact.resource).overlapping(end_us, end_us)  # drawn beyond their last proof
