@@ -28,6 +28,8 @@ class TroubleKind(Enum):
     REFUSED_START = "refused start"  # nothing failed, but the cluster does not start a resource
     REPLICATION = "replication"  # a running replica does not follow its primary
     LOST_NODE = "lost node"
+    HUNG_NODE = "hung node"  # it stalled, but stayed a member
+    LINK = "link"  # a node lost a link or its ping target
     SPLIT = "split"  # nodes kept running, but lost contact
     MESSAGE = "message"  # an error without context
 

@@ -25,6 +25,7 @@ from ha_report.diagnosis.advice import (
     watch,
 )
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.from_records import with_decision
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.episodes import fact_of_boot
 from ha_report.facts.of_daemons import FencingNotice, notice_facts
@@ -33,6 +34,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 
 _MARGIN_S, _START_TIMEOUT_S = 10, 90  # the second is systemd's default
 _STAYS_STOPPED = Part(Aspect.MEANING, Phrase("Pacemaker then stops itself and does not restart."))
@@ -46,7 +48,8 @@ def fenced_alive(data: ClusterData) -> Iterator[Finding]:
     """
     for notice, fact in notice_facts(data).items():
         finding = _early_rejoin_finding(data, notice.line, notice.boot) if notice.boot else _finding(data, notice)
-        yield finding._replace(title=headline(data, fact), claim=Claim(facts=ids_of(fact)))
+        finding = finding._replace(title=headline(data, fact), claim=Claim(facts=ids_of(fact)))
+        yield with_decision(data, TroubleKind.FENCING, finding)
 
 
 def _early_rejoin_finding(data: ClusterData, event: Event, boot: Boot) -> Finding:

@@ -24,11 +24,12 @@ from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.link_status import link_statuses
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, name_if_known, node_names
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
+from ha_report.diagnosis.causes.cause import Cause
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.node_causes import token_timeout_parts
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
-from ha_report.diagnosis.findings.from_failures import merge_evidence
+from ha_report.diagnosis.findings.from_records import state_cause, with_decision
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.episodes import episodes_during
 from ha_report.facts.model import Fact, FactKind
@@ -47,6 +48,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed
 
 _CANNOT_FORM = "corosync-cannot-form"
@@ -91,7 +93,7 @@ def _findings_from_status(data: ClusterData) -> Iterator[Finding]:
         if len(status.down) == len(status.links):
             title = Phrase("All links from {node|this node} to {peer|the others} are down", **words)
             steps.insert(0, Phrase("Check that the cluster is running on {peer|the others}.", **words))
-        yield Finding(
+        finding = Finding(
             severity="warning",
             confidence=CAUSE_UNKNOWN,
             title=title,
@@ -100,6 +102,7 @@ def _findings_from_status(data: ClusterData) -> Iterator[Finding]:
             remedy=(*steps, networking.INTERFACES),
             verify=(LINKS,),
         )
+        yield with_decision(data, TroubleKind.LINK, finding)
         return
 
 
@@ -120,7 +123,7 @@ def _interface_down_findings(data: ClusterData) -> Iterator[Finding]:
     for node, event in last.items():
         time_us = event.time_us or START_OF_TIME
         if event.value == "down" and not episodes_during(data, (time_us, END_OF_TIME)):
-            yield Finding(
+            finding = Finding(
                 severity="warning",
                 confidence=CERTAIN,
                 title=Phrase("corosync on {node|this node} reports that its network interface is down", node=node),
@@ -130,6 +133,7 @@ def _interface_down_findings(data: ClusterData) -> Iterator[Finding]:
                 remedy=(Phrase("Check the interface, its cable and the switch."), networking.INTERFACES),
                 verify=(LINKS,),
             )
+            yield with_decision(data, TroubleKind.LINK, finding)
 
 
 def _all_rings_faulty_findings(data: ClusterData) -> Iterator[Finding]:
@@ -141,7 +145,7 @@ def _all_rings_faulty_findings(data: ClusterData) -> Iterator[Finding]:
         faulty = _faulty_rings(data, problem.node) if problem.symptom.id == _CANNOT_FORM else []
         if len(faulty) < 2:  # noqa: PLR2004 - corosync has two rings at most
             continue
-        yield Finding(
+        finding = Finding(
             confidence=CAUSE_UNKNOWN,
             title=Phrase(
                 "corosync on {node} cannot form a cluster: both rings are FAULTY, {interfaces}",
@@ -160,6 +164,7 @@ def _all_rings_faulty_findings(data: ClusterData) -> Iterator[Finding]:
             ),
             verify=(LINKS,),
         )
+        yield with_decision(data, TroubleKind.LINK, finding)
 
 
 def _faulty_rings(data: ClusterData, node: str | None) -> list[Event]:
@@ -185,7 +190,7 @@ def _lost_token_finding(data: ClusterData, silence: Silence) -> Finding:
     unknown = Part(Aspect.OPEN, Phrase("These files do not show which node it was, or whether it came back."))
     finding = Finding(
         confidence=LIKELY,
-        title=Phrase("{title}: {why}", title=title, why=card.fault) if card else title,
+        title=title,
         node=event.writer,
         time=utc(event.time_us),
         evidence=quotes(data, [event]),
@@ -194,17 +199,17 @@ def _lost_token_finding(data: ClusterData, silence: Silence) -> Finding:
         verify=(LINKS,),
     )
     if not card:
-        return finding._replace(parts=(*token_timeout_parts(data, event.writer), *finding.parts))
-    return finding._replace(
-        evidence=merge_evidence(card.lines, finding.evidence),
-        remedy=(*card.remedy, *finding.remedy),
-    )
+        parts = *token_timeout_parts(data, event.writer), *finding.parts
+        return with_decision(data, TroubleKind.LINK, finding._replace(parts=parts))
+    offer = state_cause(Phrase("{title}: {why}", title=title, why=card.fault), LIKELY)
+    offer = offer._replace(evidence=card.lines, fix=(*card.remedy, *finding.remedy))
+    return with_decision(data, TroubleKind.LINK, finding, offer)
 
 
 def _no_link_finding(data: ClusterData, event: Event) -> Finding:
     """Return the finding that the last link to a node is down."""
     peer = _peer(data, event.value or "")
-    return Finding(
+    finding = Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase("{node|This node} lost its last link to {peer}", node=event.writer, peer=peer),
         parts=(
@@ -220,6 +225,7 @@ def _no_link_finding(data: ClusterData, event: Event) -> Finding:
         ),
         verify=(LINKS,),
     )
+    return with_decision(data, TroubleKind.LINK, finding)
 
 
 def _peer(data: ClusterData, node_id: str) -> str:
@@ -236,7 +242,6 @@ def _link_down_finding(data: ClusterData, losses: list[Fact], no_link_reports: l
     node = link.node
     if len(shared) == 1 and (common := shared.pop()):
         node = name_if_known(common) or node
-    card = card_fault(data, node, link.time_us)
     last = [report for report in no_link_reports if link.lasts and report.writer == link.node][:1]
     finding = Finding(
         severity="warning",
@@ -253,13 +258,17 @@ def _link_down_finding(data: ClusterData, losses: list[Fact], no_link_reports: l
         verify=(LINKS,),
         claim=Claim(facts=ids_of(link, *losses), over_us=link.end.latest_us if link.end else None),
     )
-    if not card:
-        return finding
-    return finding._replace(
-        cause=Phrase("{node} lost it because {fault}.", node=node, fault=card.fault),
-        evidence=merge_evidence(card.lines, finding.evidence),
-        remedy=card.remedy,
-    )
+    return with_decision(data, TroubleKind.LINK, finding, *_card_causes(data, finding, link.time_us))
+
+
+def _card_causes(
+    data: ClusterData, loss: Finding, time_us: int | None, later_steps: tuple[str, ...] = ()
+) -> Iterator[Cause]:
+    """Offer the fault of a network card as the cause of a lost link."""
+    if card := card_fault(data, loss.node, time_us):
+        details = Phrase("{node} lost it because {fault}.", node=loss.node, fault=card.fault)
+        offer = state_cause(loss.title, CERTAIN, details)
+        yield offer._replace(clause=card.fault, evidence=card.lines, fix=(*card.remedy, *later_steps))
 
 
 def _ring_address_parts(data: ClusterData, links: list[Fact]) -> Iterator[Part]:
@@ -283,7 +292,7 @@ def ethmonitor_findings(data: ClusterData) -> Iterator[Finding]:
 
 def _dead_interface_finding(data: ClusterData, error: TimedEvent) -> Finding:
     node, monitor, time_us = error.writer, error.resource, error.time_us
-    card, links = card_fault(data, node, time_us), links_of_node(data, node, time_us)
+    links = links_of_node(data, node, time_us)
     finding = Finding(
         severity="warning",
         confidence=CERTAIN,
@@ -305,13 +314,7 @@ def _dead_interface_finding(data: ClusterData, error: TimedEvent) -> Finding:
         ),
         references=("ocf:heartbeat:ethmonitor",),
     )
-    if not card:
-        return finding
-    return finding._replace(
-        cause=Phrase("{node} lost it because {fault}.", node=node, fault=card.fault),
-        evidence=merge_evidence(finding.evidence, card.lines),
-        remedy=(*card.remedy, *finding.remedy),
-    )
+    return with_decision(data, TroubleKind.LINK, finding, *_card_causes(data, finding, time_us, finding.remedy))
 
 
 def planned_move_parts(data: ClusterData, node: str | None, time_us: int) -> Iterator[Part]:

@@ -20,7 +20,7 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.node_causes import WHY_FROZEN, suspect_of_loss, token_timeout_parts
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, state_headline
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause, with_decision
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.reason_chain.origins import why_no_device_vote
 from ha_report.diagnosis.rule_definition import rule
@@ -170,7 +170,7 @@ def _zero_ping_status_finding(data: ClusterData, name: str, losses: list[Fact], 
         )
     else:
         cause = Phrase("No node can reach it, so the target itself is most likely down.")
-    return Finding(
+    finding = Finding(
         severity="error" if stopped else "warning",
         confidence=LIKELY,
         title=state_headline(data, losses, Phrase("{name} is 0", name=name)),
@@ -184,6 +184,7 @@ def _zero_ping_status_finding(data: ClusterData, name: str, losses: list[Fact], 
         ),
         verify=(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(data)),
     )
+    return with_decision(data, TroubleKind.LINK, finding)
 
 
 def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
@@ -192,7 +193,7 @@ def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
     links, outages = links_of_node(data, node, time_us), outages_after_network_loss(data, node, time_us)
     reports = [event for event in links_lost(data, time_us) if node in (event.writer, event.node)]
     names = [fact.resource for fact in outages] + [plan.resource for plan in planned_moves_off(data, node, time_us)]
-    return Finding(
+    finding = Finding(
         severity="error" if names else "warning",
         confidence=CERTAIN if reports else LIKELY,
         claim=Claim(
@@ -216,6 +217,7 @@ def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
         verify=(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(data)),
         references=("ocf:pacemaker:ping; Pacemaker Explained: moving resources due to connectivity changes",),
     )
+    return with_decision(data, TroubleKind.LINK, finding)
 
 
 def _pause_findings(data: ClusterData) -> Iterator[Finding]:
@@ -226,7 +228,7 @@ def _pause_findings(data: ClusterData) -> Iterator[Finding]:
     for node, stalls in grouped(unreported, lambda stall: stall.node).items():
         longest = max(stalls, key=stall_seconds)
         repeats = Phrase(", the longest of {count} pauses", count=f"{len(stalls):,}") if len(stalls) > 1 else ""
-        yield Finding(
+        finding = Finding(
             severity="warning",
             confidence=CAUSE_UNKNOWN,
             title=headline(data, longest) + repeats,
@@ -239,6 +241,7 @@ def _pause_findings(data: ClusterData) -> Iterator[Finding]:
             remedy=tuple(stall_steps(data, node or Phrase("the node"), stall_seconds(longest))),
             references=("corosync.conf(5): token",),
         )
+        yield with_decision(data, TroubleKind.HUNG_NODE, finding)
 
 
 @rule("quorum-device-silent")

@@ -17,6 +17,7 @@ from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.findings.from_failures import merge_evidence
+from ha_report.diagnosis.findings.from_records import with_decision
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
@@ -28,6 +29,7 @@ from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _CLUSTER_MODULES = ("ocfs2", "gfs", "dlm", "drbd")
@@ -71,7 +73,7 @@ def _hung_node_finding(data: ClusterData, hang: Hang, group: list[Failure]) -> F
     frame = _blocking_frame(data, signs)
     first_by_kind = {event.kind: event for event in reversed(signs)}
     frame_lines = (frame.line,) if frame else ()
-    return Finding(
+    finding = Finding(
         claim=Claim(
             resources=tuple(names), facts=ids_of(hang.fact, *(failed_facts(data)[failure] for failure in group))
         ),
@@ -92,6 +94,7 @@ def _hung_node_finding(data: ClusterData, hang: Hang, group: list[Failure]) -> F
         remedy=tuple(_remedy(data, node, signs, frame)),
         verify=(Phrase("The node must be online, and all resources must be running:"), watch(data)),
     )
+    return with_decision(data, TroubleKind.HUNG_NODE, finding)
 
 
 def _remedy(data: ClusterData, node: str, signs: list[Event], frame: KernelStackFrame | None) -> Iterator[str]:
