@@ -12,7 +12,6 @@ from ha_report.cluster.config.lookups import agent_of, agent_type, known_nodes
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import COMPLETE, FailedOperation, base_name
 from ha_report.content.configuration_table import versions_of
-from ha_report.facts.corrected_runs import corrected_downtimes
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.fleet.bundle_sources import BundleDigest
 from ha_report.fleet.index_layout import folder_name
@@ -25,7 +24,7 @@ from ha_report.fleet.tables import (
     NodeLossRow,
     VersionRow,
 )
-from ha_report.history.downtime import downtime
+from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.results.audit import Rehearsal
 from ha_report.results.finding import Finding
 from ha_report.times import utc
@@ -108,9 +107,7 @@ def month_of(data: ClusterData) -> str:
 def bundle_row(data: ClusterData, findings: Sequence[Finding], contents: BundleDigest) -> BundleRow:
     """Return the row of the bundle itself; the caller fills in `source`."""
     severities = [finding.severity for finding in findings]
-    gaps = [
-        (gap.end_us - gap.begin_us) / 1e6 for gap in corrected_downtimes(data, downtime(data)) if gap.end_us is not None
-    ]
+    gaps = [(gap.end_us - gap.begin_us) / 1e6 for gap in downtime_rows(data) if gap.end_us is not None]
     return BundleRow(
         bundle=contents.sha256,
         source="",

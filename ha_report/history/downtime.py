@@ -1,7 +1,6 @@
 """Finds when each resource ran on no node, why, and whether that was intended."""
 
 from collections.abc import Iterator, Sequence
-from datetime import datetime
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -25,7 +24,6 @@ from ha_report.history.model import (
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.history.unobserved_runs import is_observed
-from ha_report.times import utc
 
 DOWN, UNSURE = "down", "unsure"
 
@@ -40,16 +38,6 @@ class Downtime(NamedTuple):
     kind: str  # "down", "disabled", "removed"; "unsure": it may have run on a node whose log is missing
     cause: PeriodCause | None
     ran_before: bool = True  # False: the resource's first line is a failed start or a stop
-
-    @property
-    def begin(self) -> datetime | None:
-        """Return when it stopped running."""
-        return utc(self.begin_us)
-
-    @property
-    def end(self) -> datetime | None:
-        """Return when it ran again; None if it did not."""
-        return utc(self.end_us)
 
 
 @per_cluster

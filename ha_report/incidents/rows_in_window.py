@@ -2,10 +2,11 @@
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.facts.corrected_runs import corrected_downtimes, corrected_run_intervals
-from ha_report.history.downtime import Downtime, downtime
+from ha_report.facts.corrected_runs import corrected_run_intervals
 from ha_report.history.run_intervals import RunInterval
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.resource_downtime import downtime_rows
+from ha_report.results.downtime_row import DowntimeRow
 from ha_report.wording.statements import WordedFact, all_facts
 
 
@@ -32,7 +33,6 @@ def runs_in_window(data: ClusterData) -> list[RunInterval]:
     return [run for run in runs if data.asked.meets(run.begin_us, run.end_us or END_OF_TIME)]
 
 
-def downtimes_in_window(data: ClusterData) -> list[Downtime]:
+def downtimes_in_window(data: ClusterData) -> list[DowntimeRow]:
     """Return the downtimes of resources that touch the window."""
-    gaps = corrected_downtimes(data, downtime(data))
-    return [gap for gap in gaps if data.asked.meets(gap.begin_us, gap.end_us or END_OF_TIME)]
+    return [gap for gap in downtime_rows(data) if data.asked.meets(gap.begin_us, gap.end_us or END_OF_TIME)]

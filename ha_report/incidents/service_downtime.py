@@ -91,7 +91,7 @@ def _may_be_meant_to_rest(data: ClusterData, outage: Fact) -> bool:
 def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whole: Fact) -> ServiceOutage:
     if whole.begin.earliest_us is None and whole.node is None and whole.follows:
         whole = whole._replace(begin=Bounds(_created_us(data, whole), whole.begin.latest_us))
-    counted = [_since_failed_check(data, fact) for fact in facts]
+    counted = [since_failed_check(data, fact) for fact in facts]
     begin = within(
         whole.begin.earliest_us, first_of(whole.begin.latest_us, *(fact.begin.latest_us for fact in counted))
     )
@@ -110,7 +110,7 @@ def _created_us(data: ClusterData, outage: Fact) -> int | None:
     return added[0].time_us if added else None
 
 
-def _since_failed_check(data: ClusterData, outage: Fact) -> Fact:
+def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
     """Count an outage from the failed monitor that it followed: the stop that proves it may take minutes."""
     if outage.follows is None or outage.begin.latest_us is None:
         return outage

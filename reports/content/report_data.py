@@ -22,7 +22,7 @@ from ha_report.cluster.model.core import (
 )
 from ha_report.cluster.nodes.node_differences import NodeDifference
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.downtime import Downtime
+from ha_report.results.downtime_row import DowntimeRow
 from ha_report.results.finding import Finding, Topic
 from ha_report.results.placement_answers import ClusterAnswers
 from ha_report.wording.statements import WordedFact
@@ -229,7 +229,7 @@ class Report(Summary):
     copies: tuple[CopyPeriod, ...] = ()
     replication_gaps: tuple[GapEntry, ...] = ()
     hana_periods: tuple[HanaPeriod, ...] = ()
-    downtime: tuple[Downtime, ...] = ()
+    downtime: tuple[DowntimeRow, ...] = ()
     settings: tuple[ConfigurationRow, ...] = ()
     changes: tuple[Change, ...] = ()
     placement_answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes

@@ -26,8 +26,8 @@ if TYPE_CHECKING:
     from ha_report.cluster.model.core import FailedOperation, InputFile, ResourceState
     from ha_report.cluster.nodes.node_differences import NodeDifference
     from ha_report.facts.model import Fact
-    from ha_report.history.downtime import Downtime
     from ha_report.history.service_state import ServiceState
+    from ha_report.results.downtime_row import DowntimeRow
     from ha_report.results.finding import Finding, Part
     from ha_report.results.placement_answers import AnswerReason, ClusterAnswers
     from reports.content.event_table import EventTable
@@ -215,7 +215,7 @@ def _fencing_outages(state: ServiceState) -> list[Outage]:
     return [Outage(name, "down", None, None) for name in state.fence_devices_down if state.is_fencing_down]
 
 
-def downtime_entry(gap: Downtime) -> dict[str, Any]:
+def downtime_entry(gap: DowntimeRow) -> dict[str, Any]:
     """Return when a resource ran nowhere."""
     seconds = None if gap.end_us is None else (gap.end_us - gap.begin_us) / SECOND
     return {"resource": gap.resource, "from": iso_or_none(gap.begin), "to": iso_or_none(gap.end), "seconds": seconds}

@@ -1,0 +1,24 @@
+"""A row of `downtime` in the JSON and in the tables."""
+
+from datetime import datetime
+from typing import NamedTuple
+
+from ha_report.times import utc
+
+
+class DowntimeRow(NamedTuple):
+    """A period in which a resource ran nowhere.  Its times lie within the bounds of an outage fact."""
+
+    resource: str
+    begin_us: int
+    end_us: int | None  # None: it is still down at the end of the files
+
+    @property
+    def begin(self) -> datetime | None:
+        """When it stopped running."""
+        return utc(self.begin_us)
+
+    @property
+    def end(self) -> datetime | None:
+        """When the period ended; None if it lasts."""
+        return utc(self.end_us)
