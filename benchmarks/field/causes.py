@@ -25,6 +25,7 @@ class Label(NamedTuple):
     quiet: bool = False
     known: bool = True
     options: Sequence[str] = ()
+    at: str = ""  # for people, like the cause
 
 
 def score(program: Program, case: Path) -> Verdict:
