@@ -265,8 +265,12 @@ def test_a_refused_takeover_does_not_pass_for_the_reason_why_the_primary_was_los
     files["crm_mon.txt"] = [status.replace("DC: node01", "DC: node02")]
     with data_of(write(tmp_path, files)) as data:
         text = render(build_report(data, findings_of(data), version="1"))
-    assert "The records do not establish why node01 was lost." in text
-    assert "out of sync" in text
+    fault, obstacle = text.partition("## Cause\n\n")[2].split("\n\n")[:2]
+    assert "lost contact with node01" in fault
+    assert fault.endswith("The records do not establish the cause.")
+    assert "out of sync" not in fault
+    assert obstacle.startswith("What held the recovery up")
+    assert "out of sync" in obstacle
 
 
 def test_a_hook_that_the_polling_contradicts_is_no_all_clear(tmp_path):
