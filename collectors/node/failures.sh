@@ -86,11 +86,11 @@ is_cut() {
 }
 
 # Prints the tail of the file on standard input, named $2, if it is under the directory $1 and is named like a log.
-# Login, audit, installer and general logs, and the paths $3..., are excluded.  The check uses the open file, not the
-# name that led to it.
+# Login, audit, installer and general logs, and the paths $6..., are excluded.  The check uses the open file, not the
+# name that led to it.  Before the tail come up to $5 bytes of the lines that match the regex $3 in its last $4 bytes.
 # shellcheck disable=SC2016  # for another shell
-end_of_named_log='real=$(readlink /proc/self/fd/0) folder=$1 name=$2
-shift 2
+end_of_named_log='real=$(readlink /proc/self/fd/0) folder=$1 name=$2 minutes=$3 searched=$4 kept=$5
+shift 5
 case $real in "$folder"/*) ;; *) exit 1 ;; esac
 case ${real#"$folder"/} in
 auth* | secure* | audit* | sudo* | [bwu]tmp* | lastlog* | faillog* | faillock* | tallylog* | sulog* | sssd/* | account/* | journal/*) exit 1 ;;
@@ -103,6 +103,10 @@ case ${real##*/} in
 esac
 for other; do case $real in "$other" | "$other"[.-]*) exit 1 ;; esac; done
 printf "==> %s\n" "$name"
+if [ -n "$minutes" ]; then
+    last=$(tail -c 65536 /proc/self/fd/0 | tail -n 200 | grep -a -c "")
+    { echo; tail -c "$searched" /proc/self/fd/0 | head -n "-$last" | grep -a -e "$minutes"; } | tail -c "$kept" | tail -n +2
+fi
 tail -c 65536 | tail -n 200
 echo'
 
@@ -157,7 +161,7 @@ without_request_logs() {
 }
 
 logs_among() {
-    local named_shown named_count named_path
+    local named_shown named_count named_path named_minutes
     note_mounts
     named_shown=$(matching '^==> ' <"$1")
     local_first | {
@@ -170,9 +174,11 @@ logs_among() {
             [ -f "$named_path" ] || continue
             named_shown="$named_shown
 ==> $named_path"
+            : "${named_minutes=$(eventful_regex)}"
             # shellcheck disable=SC2046  # paths without blanks
             (work='' && read_file "$named_path" /bin/sh -c "$end_of_named_log" sh "$(readlink -f /var/log)" "$named_path" \
-                $(login_logs; log_paths)) && named_count=$((named_count + 1))
+                "$named_minutes" "${searched_bytes:?}" "${earlier_bytes:?}" $(login_logs; log_paths)) &&
+                named_count=$((named_count + 1))
         done
         [ $named_count != 0 ]
     }

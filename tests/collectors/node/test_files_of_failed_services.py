@@ -116,3 +116,9 @@ def test_an_agent_s_last_good_start_lies_between_its_other_attempts(node, agent,
         *=crmd) cat {node.write("export", "".join(entries))} ;;
         *'=ledger(r)') echo "$6 $8"; echo 'now red runuser[7]: session opened' ;; esac; }}"""
     assert node.sh(f"{journal}; last_starts") == f"==> r\n{period}\n\n"
+
+
+def test_a_log_that_is_not_a_usual_one_keeps_the_lines_near_a_failure_too(node):
+    log = node.write("var/log/db/a.log", "09:10 early\n09:30 cause\n" + "09:50 later\n" * 300 + "09:30 last\n")
+    said = node.sh(f"eventful_regex() {{ echo 09:30; }}; logs_of_other_nodes {log}")
+    assert said.strip().splitlines()[1:] == ["09:30 cause", *["09:50 later"] * 199, "09:30 last"]
