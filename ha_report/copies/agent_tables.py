@@ -35,7 +35,7 @@ class AgentTable(NamedTuple):
 HANA = AgentTable(
     values={"PRIM": PRIMARY, "SOK": IN_SYNC, "SFAIL": STALE}, refuses_stale=True, is_judged_by_primary=True
 )
-# The DRBD User's Guide, "Disk states".
+# The DRBD User's Guide, "Disk states"; drbd_strings.c.
 DRBD = AgentTable(
     values={"UpToDate": IN_SYNC, "Inconsistent|Outdated|Diskless|Failed": STALE}, is_judged_by_primary=True
 )

@@ -1,4 +1,4 @@
-"""The state of each copy over time.  Whatever calls a copy stale, rebuilds it or promotes it asks here."""
+"""The state of each copy over time."""
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence

@@ -129,3 +129,14 @@ def test_two_statuses_in_one_paste_are_not_both_of_the_node_that_it_names(tmp_pa
     assert changes(tmp_path, {"paste.txt": text}) == [
         "the node of paste.txt:2: drbdadm connect --discard-my-data DRBD_RESOURCE"
     ]
+
+
+@pytest.mark.parametrize(("last", "commands"), [("oak", ELM_GIVES_UP), ("elm", [])])
+def test_the_copy_that_took_the_last_writes_is_not_discarded(tmp_path, last, commands):
+    line = "2026-11-23T14:{}:00+00:00 {node} pacemaker-controld[9]: notice: Result of {} operation for disk on {node}: ok\n"
+    files = {
+        "terminal.txt": OAK.replace("Primary", "Secondary") + ELM,
+        "crm.txt": "primitive disk ocf:linbit:drbd params drbd_resource=r0\nms disk-clone disk\n",
+        "messages": line.format(10, "promote", node=last) + line.format(15, "demote", node=last),
+    }
+    assert changes(tmp_path, files) == commands
