@@ -1,4 +1,4 @@
-"""Troubles of nodes and links record a decision, and the rows of downtime agree with the facts."""
+"""Troubles of nodes, links and DRBD record a decision, and the rows of downtime agree with the facts."""
 
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import facts_of_resource
@@ -6,7 +6,15 @@ from ha_report.facts.model import FactKind
 from ha_report.incidents.resource_downtime import downtime_rows
 from tests.support.all_cases import OWN, each_case
 
-DECIDING_RULES = ("network-link-lost", "node-hung", "fenced-alive")
+DECIDING_RULES = (
+    "network-link-lost",
+    "node-hung",
+    "fenced-alive",
+    "drbd-disconnected",
+    "drbd-out-of-sync",
+    "drbd-no-quorum",
+    "drbd-unhealthy",
+)
 
 
 @each_case(OWN)

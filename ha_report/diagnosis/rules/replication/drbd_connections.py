@@ -22,12 +22,14 @@ from ha_report.diagnosis.advice import turn_on_fencing, watch
 from ha_report.diagnosis.advice.drbd import node_of, show_drbd, steps_to_reconnect
 from ha_report.diagnosis.causes.preceding_events import failures_caused_by_disconnection
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
+from ha_report.diagnosis.findings.from_records import with_decision
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.history.remaining_effects import end_of_failures
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _CHECK_AGAIN = Phrase(
@@ -41,7 +43,7 @@ def drbd_disconnected(data: ClusterData) -> Iterator[Finding]:
     """Say that a node dropped the connection of a DRBD device, most likely after a split brain, and whose data is current."""
     for device, statuses in drbd_statuses(data).items():
         if any(row.state == STANDALONE for status in statuses for row in status.connections):
-            yield _finding(data, device, statuses)
+            yield with_decision(data, TroubleKind.REPLICATION, _finding(data, device, statuses))
 
 
 def _finding(data: ClusterData, device: str, statuses: list[DrbdStatus]) -> Finding:

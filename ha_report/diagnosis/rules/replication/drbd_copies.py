@@ -28,11 +28,13 @@ from ha_report.copies.drbd_health import (
 from ha_report.copies.model import CopyState
 from ha_report.diagnosis.advice import storage
 from ha_report.diagnosis.advice.drbd import show_drbd
+from ha_report.diagnosis.findings.from_records import with_decision
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _SUSPENSIONS = {
@@ -45,6 +47,11 @@ _SUSPENSIONS = {
 @rule("drbd-out-of-sync")
 def drbd_out_of_sync(data: ClusterData) -> Iterator[Finding]:
     """Say that a node's copy of a DRBD resource is not up to date, so that it cannot replace the current one."""
+    for finding in _stale_findings(data):
+        yield with_decision(data, TroubleKind.REPLICATION, finding)
+
+
+def _stale_findings(data: ClusterData) -> Iterator[Finding]:
     standalone = {connection.device for _, connection in drbd_connections(data) if connection.state == STANDALONE}
     copies = (copy for copy in stale_copies(data) if copy.device not in standalone)
     for reports in grouped(copies, lambda copy: copy.device).values():
@@ -117,6 +124,11 @@ def _paused_finding(finding: Finding, row: DrbdConnection) -> Finding:
 @rule("drbd-no-quorum")
 def drbd_no_quorum(data: ClusterData) -> Iterator[Finding]:
     """Say that DRBD has lost its own quorum on a node, and which peers the node cannot reach."""
+    for finding in _quorum_findings(data):
+        yield with_decision(data, TroubleKind.REPLICATION, finding)
+
+
+def _quorum_findings(data: ClusterData) -> Iterator[Finding]:
     inquorate = ((node, connection) for node, connection in drbd_connections(data) if not connection.has_quorum)
     for (node, device), sides in grouped(inquorate, lambda side: (side[0], side[1].device)).items():
         connections = [connection for _, connection in sides]
@@ -153,6 +165,11 @@ def _quorum_finding(node: str | None, device: str | None) -> Finding:
 @rule("drbd-unhealthy", depth=Depth.FAILURE)
 def drbd_unhealthy(data: ClusterData) -> Iterator[Finding]:
     """Say that DRBD has frozen all I/O, is not connected to a peer, or is in another state that is not healthy."""
+    for finding in _unhealthy_findings(data):
+        yield with_decision(data, TroubleKind.REPLICATION, finding)
+
+
+def _unhealthy_findings(data: ClusterData) -> Iterator[Finding]:
     for device, statuses in drbd_statuses(data).items():
         for status in statuses:
             if status.own.suspended and status.own.has_quorum:
