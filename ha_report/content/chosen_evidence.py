@@ -40,7 +40,7 @@ def _fault_behind_first(data: ClusterData, findings: Sequence[Finding]) -> Findi
     incidents = incidents_about(data, findings[0]) if findings else []
     if not incidents:
         return None
-    return fault_finding(incidents[-1], findings_by_number(data, findings)[incidents[-1].number])
+    return fault_finding(data, incidents[-1], findings_by_number(data, findings)[incidents[-1].number])
 
 
 def _with_places(finding: Finding, evidence: TroubleEvidence) -> TroubleEvidence:

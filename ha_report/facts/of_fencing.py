@@ -1,9 +1,10 @@
 """Facts on fencing: the request, each device that was tried, and the result."""
 
 from collections.abc import Iterator
+from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import distinct_events, events_of, logged_about
+from ha_report.cluster.event_lookups import TimeIndex, distinct_events, events_of, logged_about
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.fencing import (
@@ -74,7 +75,7 @@ def devices_tried(data: ClusterData) -> list[Fact]:
         if has_worked:
             how, runs = "succeeded", [[event] for event in events]
         else:
-            how, runs = "failed", in_runs(events, _is_retry)
+            how, runs = "failed", in_runs(events, partial(_is_retry, data))
         for run in runs:
             first = run[0]
             fact = Fact(
@@ -92,8 +93,15 @@ def devices_tried(data: ClusterData) -> list[Fact]:
     return sorted_with_ids(facts)
 
 
-def _is_retry(run: list[Event], event: Event) -> bool:
-    return follows_within(run[-1], event, FENCE_DEVICE_TO_RESULT)
+def _is_retry(data: ClusterData, run: list[Event], event: Event) -> bool:
+    """Say whether a failure continues a run.  One after a confirmation by hand is no part of the failed fencing."""
+    confirmed = _confirmations(data).overlapping(run[-1].time_us or 0, event.time_us or 0)
+    return follows_within(run[-1], event, FENCE_DEVICE_TO_RESULT) and all(each.node != event.node for each in confirmed)
+
+
+@per_cluster
+def _confirmations(data: ClusterData) -> TimeIndex[Fencing]:
+    return TimeIndex((each for each in fencings(data) if each.by_hand), lambda each: (each.end_us, each.end_us))
 
 
 def result_facts_of_kind(data: ClusterData, kind: FactKind) -> list[Fact]:

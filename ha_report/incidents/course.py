@@ -22,7 +22,14 @@ from ha_report.incidents.client_services import family_of
 from ha_report.incidents.fence_races import delay_statement, delays_between, race_statements
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.nowhere_to_run import change_at, obstacles_during, why_nowhere
-from ha_report.incidents.outage_phases import OutagePhase, PhaseKind, PhaseStretch, noticed_trouble, phases_of
+from ha_report.incidents.outage_phases import (
+    OutagePhase,
+    PhaseKind,
+    PhaseStretch,
+    maintenance_before,
+    noticed_trouble,
+    phases_of,
+)
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import duration_text
@@ -112,10 +119,10 @@ def _reasons(
     elif stretch.kind is PhaseKind.DETECTION and (trouble := noticed_trouble(incident, outage)):
         if trouble.kind is FactKind.ABSENT:
             yield from _membership_timeouts(data, trouble, stretch)
-        else:
+        elif not maintenance_before(data, trouble, outage):  # the account tells that as an obstacle
             yield from _monitor_settings(data, trouble)
-    elif (result := stretch.result) and stretch.length_us > ROUNDING:
-        length = duration_text(stretch.length_us / SECOND)
+    elif (result := stretch.result) and stretch.operation_us > ROUNDING:
+        length = duration_text(stretch.operation_us / SECOND)
         words = {"operation": result.operation, "resource": result.resource, "length": length}
         if result.status == TIMED_OUT:
             text = Phrase("The {operation} operation of {resource} ran into its timeout after {length}", **words)
@@ -189,6 +196,8 @@ def _ending(
     if wait.kind is PhaseKind.FENCING:
         confirmed = [fact for fact in incident.troubles if fact.kind is FactKind.FENCING_CONFIRMED]
         return describe_start(data, confirmed[-1:], clock) if confirmed else None
+    if _failed_to_start_after(incident, outage, wait.end_us):
+        return None
     obstacles = obstacles_during(data, outage, (wait.begin_us, wait.end_us))
     lifted = next((fact for fact in obstacles if fact.span[1] <= wait.end_us + CLOCK_SKEW), None)
     if lifted and lifted.follows is None:
@@ -201,6 +210,12 @@ def _ending(
     if repairs := [fact for fact in actions if _may_release(data, fact, outage.service)]:
         return describe_start(data, repairs[-1:], clock)
     return describe_end([lifted], clock) if lifted else None
+
+
+def _failed_to_start_after(incident: Incident, outage: ServiceOutage, time_us: int) -> bool:
+    ends_us = {fact.resource: fact.span[1] for fact in outage.facts}
+    starts = (fact for fact in incident.troubles if fact.detail == "start")
+    return any(time_us < fact.span[1] < ends_us.get(fact.resource, 0) for fact in starts)
 
 
 def _may_release(data: ClusterData, action: Fact, service: str) -> bool:

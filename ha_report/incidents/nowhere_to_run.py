@@ -47,7 +47,8 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> l
     kinds = FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.MAINTENANCE
     left, obstacles = set(known_nodes(data)), []
     for fact in facts_during(data, (time_us, time_us), *kinds):
-        if order_of(fact) > time_us or (fact.resource and fact.resource not in names):
+        is_old_ban = fact.how == "constraint" and fact.time_us is None and not fact.lasts  # only its removal is logged
+        if (order_of(fact) > time_us and not is_old_ban) or (fact.resource and fact.resource not in names):
             continue
         if fact.kind is FactKind.NO_QUORUM:
             barred = set(fact.others)

@@ -8,7 +8,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_about, logged_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
-from ha_report.cluster.time_tolerances import FENCING_PENDING, ONE_SCHEDULER_RUN, ROUNDING, SETTLED
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, ONE_SCHEDULER_RUN, ROUNDING, SETTLED
+from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset, absence_at
@@ -49,6 +50,7 @@ class PhaseStretch(NamedTuple):
     begin_us: int
     end_us: int
     result: Event | None = None  # of the operation that ran
+    operation_us: int = 0  # from its request to its result; the stretch may include a pause, or lack an overlap
 
     @property
     def length_us(self) -> int:
@@ -79,16 +81,16 @@ def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> l
     if not work:
         return []
     stretches, reached_us = [], begin_us
-    if trouble and _had_to_be_noticed(trouble, outage) and _noticed_us(data, trouble) > begin_us:
-        reached_us = min(_noticed_us(data, trouble), end_us)
+    if trouble and _had_to_be_noticed(trouble, outage) and _noticed_us(data, trouble, begin_us) > begin_us:
+        reached_us = min(_noticed_us(data, trouble, begin_us), end_us)
         stretches.append(PhaseStretch(PhaseKind.DETECTION, begin_us, reached_us))
-    stretches += _explained(data, outage, list(_in_sequence(work, reached_us, end_us)))
+    stretches += _explained(data, outage, list(_in_sequence(data, outage, work, reached_us, end_us)))
     lengths = _downtimes_in(stretches, outage)
     return [
         OutagePhase(
             kind,
             total_length(lengths[part] for part in parts),
-            longest=max(parts, key=lambda part: part.length_us),
+            longest=max(parts, key=lambda part: (min(part.operation_us, part.length_us), part.length_us)),
             last=parts[-1],
         )
         for kind, parts in grouped(stretches, lambda part: part.kind).items()
@@ -140,10 +142,27 @@ def noticed_trouble(incident: Incident, outage: ServiceOutage) -> Fact | None:
             return fact
         if fact.kind is FactKind.FAILED and since_us <= order_of(fact) <= begin_us:
             return fact
+        is_cause = fact.detail == "monitor" and fact.id == outage.facts[0].follows
+        if is_cause and any(
+            since_us <= time_us < outage.facts[0].span[1] for time_us in (order_of(fact), fact.span[1])
+        ):
+            return fact  # the last of repeated failures, or one after an exit that systemd had logged
     return None
 
 
-def _noticed_us(data: ClusterData, trouble: Fact) -> int:
+def maintenance_before(data: ClusterData, failure: Fact, outage: ServiceOutage) -> Fact | None:
+    """Return the maintenance mode whose end let a monitor find that a service had failed."""
+    since_us, failed_us = outage.begin.earliest_us, order_of(failure)
+    if failure.detail != "monitor" or since_us is None:
+        return None
+    periods = facts_during(data, (max(since_us, failed_us - SETTLED), failed_us), FactKind.MAINTENANCE)
+    ended = (fact for fact in reversed(periods) if since_us < fact.span[1] <= failed_us + ROUNDING)
+    return next((fact for fact in ended if fact.node in (None, failure.node)), None)
+
+
+def _noticed_us(data: ClusterData, trouble: Fact, begin_us: int) -> int:
+    if trouble.kind is FactKind.FAILED and order_of(trouble) < begin_us - ROUNDING:
+        return trouble.span[1]  # the last of repeated failures
     if trouble.kind is FactKind.ABSENT and trouble.node:
         absence = absence_at(data, trouble.node, order_of(trouble))
         if absence and absence.noticed_us:
@@ -182,7 +201,8 @@ def _operations(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us:
                 requested[key] = event.time_us
             else:
                 kind = _KIND_BY_OPERATION[event.operation]
-                yield PhaseStretch(kind, requested.pop(key, event.time_us), event.time_us, event)
+                requested_us = requested.pop(key, event.time_us)
+                yield PhaseStretch(kind, requested_us, event.time_us, event, event.time_us - requested_us)
 
 
 @per_cluster
@@ -190,19 +210,29 @@ def _operation_events(data: ClusterData, resource: str) -> list[Event]:
     return events_about(data, [resource], *_REQUESTS, *_RESULTS)
 
 
-def _in_sequence(work: Sequence[PhaseStretch], begin_us: int, end_us: int) -> Iterator[PhaseStretch]:
+def _in_sequence(
+    data: ClusterData, outage: ServiceOutage, work: Sequence[PhaseStretch], begin_us: int, end_us: int
+) -> Iterator[PhaseStretch]:
     """Yield stretches that cover a period without overlaps.  A short pause belongs to the work after it."""
     reached_us = begin_us
     for stretch in sorted(work, key=lambda part: part.begin_us):
         if min(stretch.end_us, end_us) <= reached_us or stretch.begin_us > end_us:
             continue
-        if stretch.begin_us - reached_us > ONE_SCHEDULER_RUN:
+        if _is_wait(data, outage, reached_us, stretch.begin_us):
             yield PhaseStretch(PhaseKind.UNKNOWN, reached_us, stretch.begin_us)
             reached_us = stretch.begin_us
         yield stretch._replace(begin_us=reached_us, end_us=min(stretch.end_us, end_us))
         reached_us = stretch.end_us
     if reached_us < end_us:
         yield PhaseStretch(PhaseKind.UNKNOWN, reached_us, end_us)
+
+
+def _is_wait(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us: int) -> bool:
+    """Say whether a pause is more than the scheduler's: it is long, or lasted until an obstacle was lifted."""
+    if end_us - begin_us > ONE_SCHEDULER_RUN:
+        return True
+    obstacles = obstacles_during(data, outage, (begin_us, end_us)) if end_us - begin_us > CLOCK_SKEW else []
+    return any(fact.span[1] <= end_us for fact in obstacles)
 
 
 def _explained(data: ClusterData, outage: ServiceOutage, stretches: Sequence[PhaseStretch]) -> Iterator[PhaseStretch]:

@@ -44,7 +44,7 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = 0) -> Fact | N
     That is the change that aborted the transition.  Without that record, it is the last request that fits in time.
     """
     if shutdown := _shutdowns_by_outage(data).get(stop.id):
-        return shutdown
+        return _standby_behind(data, stop) or shutdown
     if aborting_failure(data, stop):
         return None
     if change := aborting_change(data, stop):
@@ -58,6 +58,15 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = 0) -> Fact | N
         if request.resource is None or family_of(data, request.resource) == family:
             return request
     return change
+
+
+def _standby_behind(data: ClusterData, stop: Fact) -> Fact | None:
+    """Return the standby that was already emptying the node when the cluster decided on a stop."""
+    decided_us = _decided_us(data, stop)
+    standbys = facts_during(data, (decided_us, decided_us + ROUNDING), FactKind.STANDBY)
+    return next(
+        (fact for fact in standbys if fact.node == stop.node and fact.how == "request" and fact.begin.earliest_us), None
+    )
 
 
 def _decided_us(data: ClusterData, stop: Fact) -> int:

@@ -5,11 +5,18 @@ from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, configured_resources, machine_facts
-from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, START_OF_TIME, events_of, logged_by, timed_between
+from ha_report.cluster.event_lookups import (
+    MAX_TEXT_LENGTH,
+    START_OF_TIME,
+    events_about,
+    events_of,
+    logged_by,
+    timed_between,
+)
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.time_tolerances import UNIT_REPORTED
+from ha_report.cluster.time_tolerances import ONE_SCHEDULER_RUN, UNIT_REPORTED
 from ha_report.files.safe_regex import lazy_compile
 
 _UNIT = lazy_compile(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
@@ -69,6 +76,34 @@ def unit_exits_found_by_monitors(data: ClusterData, results: Iterable[Event]) ->
             )
             if end := next((end for end in unit_ends if end.kind == "unit-failed" or end.time_us > good_us), None):
                 yield result, end, max(end.time_us, good_us + 1)
+        elif (
+            is_found_stopped
+            and not previous
+            and (end := unmonitored_exit(data, result.base_resource, result.node, result.time_us))
+        ):
+            yield result, end, end.time_us
+
+
+def unmonitored_exit(data: ClusterData, resource: str, node: str | None, failed_us: int) -> TimedEvent | None:
+    """Return the exit of a unit that a monitor found as soon as it was resumed, as it is after maintenance mode."""
+    unit = unit_name(agent_of(data, resource))
+    if not (unit and node):
+        return None
+    lines, soon_us = _operation_lines(data, resource, node), failed_us - ONE_SCHEDULER_RUN
+    if {line.operation for line in timed_between(lines, soon_us, failed_us) if line.kind == "operation-requested"} != {
+        "monitor"
+    }:
+        return None
+    earlier = timed_between(lines, START_OF_TIME, soon_us)
+    ends = logged_by(data, node, earlier[-1].time_us if earlier else START_OF_TIME, failed_us, "unit-failed")
+    return next((end for end in reversed(ends) if unit_name(f"systemd:{end.value}") == unit), None)
+
+
+@per_cluster
+def _operation_lines(data: ClusterData, resource: str, node: str) -> list[Event]:
+    return [
+        line for line in events_about(data, [resource], "operation-requested", "operation-result") if line.node == node
+    ]
 
 
 def kill_of_unit(data: ClusterData, resource: str, node: str, begin_us: int, end_us: int) -> TimedEvent | None:

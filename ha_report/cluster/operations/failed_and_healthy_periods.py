@@ -15,6 +15,7 @@ from ha_report.cluster.event_lookups import (
     results_of,
 )
 from ha_report.cluster.model.core import Event, OcfRc, base_name
+from ha_report.cluster.nodes.ended_units import unmonitored_exit
 from ha_report.cluster.operations.agent_log import begin_of_run
 from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent, result_lines
 from ha_report.cluster.operations.model import Failure
@@ -22,6 +23,7 @@ from ha_report.cluster.time_tolerances import (
     BASELINE_LOOK_BACK,
     DEFAULT_TIMEOUT,
     LONGEST_MONITOR_INTERVAL,
+    ROUNDING,
     START_SETTLED,
     TROUBLE_ONSET,
     USUAL_TIMEOUT,
@@ -51,6 +53,8 @@ def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
     begin_us = end_us - duration_us
     if failure.first.interval_ms:
         begin_us -= min(failure.first.interval_ms * 1000, LONGEST_MONITOR_INTERVAL)
+    if unit_exit := unmonitored_exit(data, failure.resource, failure.node, end_us):
+        begin_us = min(begin_us, unit_exit.time_us - ROUNDING)
     starts = _start_times(data, failure.resource, failure.node)
     if index := bisect_right(starts, end_us):
         begin_us = max(begin_us, _start_period(data, failure, failure.node, starts[index - 1]).begin_us)

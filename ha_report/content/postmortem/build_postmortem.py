@@ -6,6 +6,7 @@ from ha_report.cluster.changes.model import TICKET
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.content.postmortem import impact
 from ha_report.content.postmortem.blocks import bullets, paragraph
 from ha_report.content.postmortem.cause import as_sentence, cause_blocks, has_cause
@@ -15,6 +16,7 @@ from ha_report.content.postmortem.scope import PostmortemScope, scope_of
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind, order_of
+from ha_report.history.last_state import is_down_now
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.outage_phases import PhaseKind
 from ha_report.times import TimeWord
@@ -33,6 +35,14 @@ UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")
 UNKNOWN_REPAIR = Phrase("As far as the records show, the cause has yet to be corrected.")
 _DONE_BY_PEOPLE = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCING_CONFIRMED)
 _FENCING_DEFINITION = Phrase("To fence a server is to force it off, so that another can safely take over.")
+_OBSTACLE_SUMMARIES = {
+    FactKind.FENCING_FAILED: Phrase("a failure to force a server off (fencing)"),
+    FactKind.NO_QUORUM: Phrase("the lack of a majority of the servers (quorum)"),
+    FactKind.MAINTENANCE: Phrase("maintenance mode, in which the cluster neither checks nor restarts services"),
+    FactKind.BANNED: Phrase("a rule that banned the service from a server"),
+    FactKind.STANDBY: Phrase("a server being in standby"),
+    FactKind.FAILED: Phrase("a further failure"),
+}
 _GLOSSARY = {
     FactKind.FENCED: _FENCING_DEFINITION,
     FactKind.FENCING_FAILED: _FENCING_DEFINITION,
@@ -81,10 +91,26 @@ def _summary_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
         yield Phrase("The incident is not known to be over.")
     if recovery := _outcome_statement(scope):
         yield recovery
+    if obstacle := _main_obstacle(scope):
+        yield obstacle
     running = impact.running_services(scope)
     is_impaired = state.outages or state.hidden or state.disabled or state.flapping or state.degraded
     if running and state.has_status and not (is_impaired or state.resources_unknown):
         yield statement_of(Phrase("All services are now reported as running"), running)
+        for link in scope.account.links:
+            if link.kind is FactKind.ABSENT and link.holds and link.node and link.time.time_us is None:
+                yield link.statement._replace(text=Phrase("{node} is still out of the cluster", node=link.node))
+
+
+def _main_obstacle(scope: PostmortemScope) -> Statement | None:
+    """Return what held the recovery up most: a state of the whole cluster, else a setting, else a further failure."""
+    links = [link for link in scope.account.links if link.role is LinkRole.OBSTACLE]
+    for kind, text in _OBSTACLE_SUMMARIES.items():
+        for link in links:
+            fact = fact_with_id(scope.data, link.statement.facts[0])
+            if (FactKind.BANNED if "cli-ban-" in str(fact.detail) else link.kind) is kind and fact.how != "failures":
+                return link.statement._replace(text=Phrase("The recovery was held up by {obstacle}", obstacle=text))
+    return None
 
 
 def _outcome_statement(scope: PostmortemScope) -> Statement | None:
@@ -96,8 +122,8 @@ def _outcome_statement(scope: PostmortemScope) -> Statement | None:
         return statement_of(Phrase("For a time, no server was allowed to take over"), main.facts)
     end_us = main.end.time_us
     was_helped = end_us and facts_during(scope.data, (order_of(main.facts[0]), end_us), *_DONE_BY_PEOPLE)
-    has_failed_fencing = any(link.kind is FactKind.FENCING_FAILED for link in scope.account.links)
-    if was_helped or has_failed_fencing or PhaseKind.UNKNOWN in dict(scope.course.phases):
+    was_held_up = any(link.kind in (FactKind.FENCING_FAILED, FactKind.MAINTENANCE) for link in scope.account.links)
+    if was_helped or was_held_up or PhaseKind.UNKNOWN in dict(scope.course.phases):
         return None
     return statement_of(Phrase("The cluster brought it up automatically"), main.facts)
 
@@ -141,6 +167,12 @@ def _recovery_statements(scope: PostmortemScope) -> Iterator[Statement]:
         text = Phrase(
             "The outage of {service} breaks down into {phases}", service=course.service, phases=listed(phases)
         )
+        if sum(outage.service == main.service for outage in impact.outages(scope)) > 1:
+            text = Phrase(
+                "The longest interruption of {service} breaks down into {phases}",
+                service=course.service,
+                phases=listed(phases),
+            )
         yield statement_of(text, main.facts)
     elif main and main.end is None and course.obstacles:
         yield statement_of(
@@ -157,6 +189,7 @@ def _remaining_problems(scope: PostmortemScope) -> Iterator[str | Statement]:
     lasting = [link for link in links if link.holds and link.time.time_us is None and link.role is not LinkRole.FAULT]
     yield from (link.statement for link in lasting if link.kind not in (None, *OUTAGES))
     yield from _lost_redundancy(scope)
+    yield from _broken_fence_devices(scope)
     is_unresolved = any(link.kind in (FactKind.BANNED, *OUTAGES) for link in lasting) or scope.report.state.flapping
     if scope.incident and is_unresolved and has_cause(scope.finding):
         last_us = max(map(order_of, scope.incident.troubles), default=scope.incident.span[0])
@@ -172,3 +205,11 @@ def _lost_redundancy(scope: PostmortemScope) -> Iterator[Statement]:
         members = primitives_in(scope.data, clone.name)
         if facts := [fact for fact in scope.incident.facts if fact.resource in members]:
             yield statement_of(Phrase("{service} runs on fewer servers than it should", service=clone.name), facts[-1:])
+
+
+def _broken_fence_devices(scope: PostmortemScope) -> Iterator[Statement]:
+    troubles = scope.incident.troubles if scope.incident else ()
+    for name, failure in {fact.resource: fact for fact in troubles if fact.resource}.items():
+        if name in fence_devices(scope.data) and is_down_now(scope.data, name):
+            text = Phrase("The fence device {device} is out of order, so the next fencing may fail", device=name)
+            yield statement_of(text, [failure])

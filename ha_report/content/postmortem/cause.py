@@ -13,6 +13,8 @@ from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import Statement, statement_of
 from ha_report.wording.times import time_formatter
 from reports.content.report_data import PostmortemBlock
 
@@ -34,7 +36,7 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
         (link, finding)
         for link, finding in scope.account.later_causes
         if link.kind is not FactKind.FENCING_NOTIFIED
-        if link.kind is None or has_cause(finding) or finding.basis is Basis.QUOTED
+        if link.kind is None or has_cause(finding) or finding.basis is Basis.QUOTED or finding.open_question
     ]
     if finding := scope.finding:
         origin = finding if finding.claim.caused_by is None else scope.report.findings[finding.claim.caused_by]
@@ -44,12 +46,25 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
         yield from paragraph([Phrase("No server was allowed to run the service.")])
     else:
         yield from paragraph([Phrase("The records do not establish how it began.") if later else _UNKNOWN_CAUSE])
+    yield from paragraph(_stops_without_quorum(scope))
     for link, other in later[:MAX_OTHER_CAUSES]:
         label = Phrase("What held the recovery up") if link.role is LinkRole.OBSTACLE else Phrase("Also found")
         title, *caveat = _cause_sentences(other)
         yield from paragraph([Phrase("{label}: {text}", label=label, text=title), *caveat, *_triggers(scope, other)])
         if not has_cause(other):
             yield from _clue_blocks(scope, other)
+
+
+def _stops_without_quorum(scope: PostmortemScope) -> Iterator[Statement]:
+    """Yield why services went down on servers that had not failed."""
+    outages = scope.incident.outages if scope.incident else ()
+    stops = {each.service: each.facts[0] for each in outages if each.facts[0].how == "no quorum" and each.facts[0].node}
+    if stops:
+        text = Phrase(
+            "The cluster stopped {services} because too few servers were in contact for a quorum",
+            services=listed(list(stops)),
+        )
+        yield statement_of(text, list(stops.values()))
 
 
 def _fault_blocks(scope: PostmortemScope, finding: Finding) -> Iterator[PostmortemBlock]:

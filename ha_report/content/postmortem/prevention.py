@@ -7,9 +7,12 @@ from ha_report.content.postmortem.cause import has_cause
 from ha_report.content.postmortem.scope import PostmortemScope
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incidents.account.model import LinkRole
 from ha_report.translation import Phrase
 from ha_report.wording.statements import Statement, statement_of
+
+_STOP_BY_HAND = lazy_compile(r" ran (?:sudo )?(?:systemctl (?:stop|restart|kill)|p?kill(?:all)?) ")
 
 
 def prevention_statements(scope: PostmortemScope) -> Iterator[Statement]:
@@ -29,6 +32,8 @@ def _measure(scope: PostmortemScope, role: LinkRole, fact: Fact) -> Phrase | Non
     if fact.kind is FactKind.RAN_TWICE and _is_unfenced_split(scope):
         return Phrase("Make sure that fencing is enabled and works, so that only one side of a split runs a service")
     if role is LinkRole.TRIGGER and fact.how in NODE_KINDS and has_cause(scope.finding):
+        if _STOP_BY_HAND.search(str(fact.detail)):
+            return Phrase("Before stopping anything by hand that the cluster relies on, put the server in standby")
         return Phrase("Make such changes on a server in standby, and test the service there afterwards")
     if role is LinkRole.OBSTACLE:
         return _measure_against_obstacle(scope, fact)
@@ -41,6 +46,8 @@ def _is_unfenced_split(scope: PostmortemScope) -> bool:
 
 
 def _measure_against_obstacle(scope: PostmortemScope, fact: Fact) -> Phrase | None:
+    if fact.kind is FactKind.MAINTENANCE:
+        return Phrase("End maintenance mode as soon as the work is done, and watch the services while it lasts")
     if fact.detail and "cli-ban-" in fact.detail:
         return Phrase("Clear each manual move or ban when the work is done, or give it a lifetime")
     first = scope.incident.troubles[0] if scope.incident and scope.incident.troubles else fact

@@ -63,7 +63,7 @@ def base_summary(
         verdict = verdict_of(data, findings, group_failures(data.failed_operations), state)
     told = chosen or told_incident(data, verdict)
     if told and not chosen:
-        verdict = with_fault(verdict, told, findings_by_number(data, findings).get(told.number, ()))
+        verdict = with_fault(data, verdict, told, findings_by_number(data, findings).get(told.number, ()))
     return Summary(
         version=version,
         zone=data.zone,

@@ -33,10 +33,10 @@ def leading_finding(findings: Sequence[Finding]) -> Finding | None:
     return next(iter(telling_findings(findings)), None)
 
 
-def with_fault(verdict: Verdict, incident: Incident, findings: Sequence[Finding]) -> Verdict:
+def with_fault(data: ClusterData, verdict: Verdict, incident: Incident, findings: Sequence[Finding]) -> Verdict:
     """Add the finding on how an incident began to a verdict that is about a later part of it."""
-    fault = fault_finding(incident, findings)
-    if fault is None or verdict.finding is None or is_about_fault(incident, verdict.finding):
+    fault = fault_finding(data, incident, findings)
+    if fault is None or verdict.finding is None or is_about_fault(data, incident, verdict.finding):
         return verdict
     return verdict._replace(fault=fault)
 
@@ -53,7 +53,7 @@ def opening_statement(account: IncidentAccount, course: RecoveryCourse) -> State
 def incident_verdict(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Verdict:
     """Return the headline of an incident, given its findings."""
     if finding := leading_finding(findings):
-        return with_fault(finding_verdict(finding), incident, findings)
+        return with_fault(data, finding_verdict(finding), incident, findings)
     course = course_of(data, incident)
     opening = opening_statement(account_of(data, incident, (), course), course)
     return Verdict(

@@ -1,6 +1,7 @@
 """Links each bar of the timeline to the facts that it shows."""
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -35,10 +36,18 @@ def with_facts(data: ClusterData, lane: Lane, *, only_outages: bool) -> Lane:
         state: TimeIndex(_facts_of_lane(data, lane, _KINDS_BY_STATE[state]), partial(_drawn_span, data))
         for state in states
     }
+    bars = [_bar_with_facts(bar, indexes[bar.state]) if bar.state in states else bar for bar in lane.bars]
     return lane._replace(
-        bars=tuple(_bar_with_facts(bar, indexes[bar.state]) if bar.state in states else bar for bar in lane.bars),
+        bars=tuple(_without_shared_outages(bars)),
         members=tuple(with_facts(data, member, only_outages=only_outages) for member in lane.members),
     )
+
+
+def _without_shared_outages(bars: Sequence[Bar]) -> Iterator[Bar]:
+    """Keep the length of an outage off the bars that show only a part of it, as those between failed starts do."""
+    bar_counts = Counter(fact for bar in bars if bar.state == "down" for fact in bar.facts)
+    for bar in bars:
+        yield bar._replace(outage=None) if bar.outage and bar_counts[bar.outage.id] > 1 else bar
 
 
 def _facts_of_lane(data: ClusterData, lane: Lane, kinds: tuple[FactKind, ...]) -> list[Fact]:

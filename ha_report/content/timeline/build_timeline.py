@@ -244,6 +244,10 @@ def _focus_window(
         bar.begin for lane in lanes for bar in lane.bars if bar.state == "down" and begin < bar.begin < end <= bar.end
     ]
     first, last = min([first, *lasting]), max([last, *lasting])
+    recoveries = (
+        bar.end for lane in lanes for bar in lane.bars if bar.state == "down" and bar.begin <= last and bar.end < end
+    )
+    last = max([last, *(time for time in recoveries if time - last <= timedelta(microseconds=PROBLEMS_TOGETHER))])
     margin = max((last - first) / 4, timedelta(seconds=5))
     focus = max(first - margin, begin), min(last + margin, end)
     return focus if focus[1] - focus[0] < (end - begin) * LONGEST_FOCUS else None

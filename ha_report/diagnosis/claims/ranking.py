@@ -125,7 +125,7 @@ def _sequels(data: ClusterData, claims: Mapping[int, Finding]) -> set[int]:
     explained, later = set(), {}
     for number, finding in claims.items():
         for incident in incidents_about(data, finding)[-1:]:
-            if not is_about_fault(incident, finding):
+            if not is_about_fault(data, incident, finding):
                 later[number] = incident.number
             elif finding.basis is not Basis.NONE:
                 explained.add(incident.number)

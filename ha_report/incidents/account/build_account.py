@@ -9,6 +9,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds, at, is_later, last_of
+from ha_report.incidents.account.commands import leaving_command
 from ha_report.incidents.account.interventions import repair_links, trigger_links
 from ha_report.incidents.account.lasting_links import lasting_links
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole, link_of
@@ -16,8 +17,12 @@ from ha_report.incidents.account.responses import response_links
 from ha_report.incidents.account.trouble_links import stop_link, trouble_links
 from ha_report.incidents.course import RecoveryCourse
 from ha_report.incidents.model import Incident
+from ha_report.incidents.nowhere_to_run import change_at
+from ha_report.incidents.outage_phases import maintenance_before, noticed_trouble
 from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
+from ha_report.wording.statements import describe_start, statement_of
+from ha_report.wording.times import time_formatter
 
 _ROLES_AT_ONE_TIME = (
     LinkRole.TRIGGER,
@@ -46,7 +51,9 @@ def account_of(
     if obstacles and incident.lasts:  # these also say who put a node in standby
         consequences = [link for link in consequences if link.kind not in (FactKind.STANDBY, FactKind.MAINTENANCE)]
     lasting = [link for link in consequences if link.holds and link.kind not in OUTAGES]
-    others = [*_untold(obstacles, [*triggers, *lasting]), *repairs, *consequences]
+    consequences = [_as_obstacle(link, obstacles) for link in consequences]
+    told = [*triggers, *lasting, *(link for link in consequences if link.kind is FactKind.NO_QUORUM)]
+    others = [*_maintenance_links(data, incident), *_untold(obstacles, told), *repairs, *consequences]
     later = sorted([*troubles, *map(ExplainedLink, others)], key=lambda each: _position_among(others, each.link))
     return IncidentAccount((*map(ExplainedLink, triggers), fault, *later))
 
@@ -105,6 +112,29 @@ def _is_told(consequence: AccountLink, fault: AccountLink, repairs: Sequence[Acc
     return any(first in link.statement.facts for link in repairs)
 
 
+def _as_obstacle(consequence: AccountLink, obstacles: Sequence[AccountLink]) -> AccountLink:
+    """Give a loss of quorum the role of an obstacle if it was one, so that it is told once, at its own time."""
+    is_obstacle = any(link.statement.facts == consequence.statement.facts for link in obstacles)
+    if is_obstacle and consequence.kind is FactKind.NO_QUORUM:
+        return consequence._replace(role=LinkRole.OBSTACLE)
+    return consequence
+
+
+def _maintenance_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+    """Yield the maintenance mode that kept the cluster from noticing the failure."""
+    outage = incident.main_outage
+    failure = noticed_trouble(incident, outage) if outage else None
+    if not (outage and failure and (maintenance := maintenance_before(data, failure, outage))):
+        return
+    clock, end_us = time_formatter(data), maintenance.span[1]
+    text = Phrase("Maintenance mode had suspended the health checks until {time}", time=clock(end_us))
+    facts = [maintenance]
+    if change := change_at(data, end_us):
+        text = Phrase("{what} ({why})", what=text, why=describe_start(data, [change], None).text)
+        facts.append(change)
+    yield link_of(LinkRole.OBSTACLE, failure.begin, statement_of(text, facts), [maintenance])._replace(states_time=True)
+
+
 def _obstacle_links(
     data: ClusterData, incident: Incident, course: RecoveryCourse, troubles: Sequence[ExplainedLink]
 ) -> Iterator[AccountLink]:
@@ -124,4 +154,8 @@ def _obstacle_links(
             link = link._replace(label=Phrase("Nowhere to run"), node=None)
         elif fact.kind is FactKind.CHANGED:
             link = link._replace(label=Phrase("Blocked by an earlier change"), node=None)
+        elif fact.kind is FactKind.ABSENT and not holds and (command := leaving_command(data, fact)):
+            why = describe_start(data, [command], time_formatter(data)).text
+            text = Phrase("{what} ({why})", what=statement.text, why=why)
+            link = link._replace(statement=statement_of(text, [fact, command]))
         yield link._replace(holds=holds, states_time=True)

@@ -1,11 +1,13 @@
 """Finds the troubles with which an incident began, and the finding that explains them."""
 
 from collections.abc import Sequence
-from itertools import takewhile
+from itertools import islice, takewhile
 
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, SETTLED
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.times import microseconds
@@ -30,7 +32,7 @@ def onset_of(incident: Incident) -> list[Fact]:
     """Return the first trouble, and those that are other signs of it, as a split is of a broken link."""
     if not incident.troubles:
         return []
-    first, *later = incident.troubles
+    first, later = incident.troubles[0], islice(incident.troubles, 1, None)
     if is_fencing(first):  # its reason is in no file, so the fencing is the fault, whatever its result
         return [first, *takewhile(lambda fact: _continues_fencing(first, fact), later)]
     soon = takewhile(lambda fact: order_of(fact) <= order_of(first) + SETTLED, later)
@@ -63,18 +65,19 @@ def telling_findings(findings: Sequence[Finding]) -> list[Finding]:
     return sorted(telling, key=lambda finding: finding.severity != "error")
 
 
-def fault_finding(incident: Incident, findings: Sequence[Finding]) -> Finding | None:
+def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Finding | None:
     """Return the best of an incident's findings that explains how it began."""
-    return next((each for each in telling_findings(findings) if is_about_fault(incident, each)), None)
+    return next((each for each in telling_findings(findings) if is_about_fault(data, incident, each)), None)
 
 
-def is_about_fault(incident: Incident, finding: Finding) -> bool:
+def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> bool:
     """Say whether a finding of an incident is about its beginning, and not about what came of that."""
     onset = onset_of(incident)
     if not onset or onset[0].time_us is None or onset[0].how == Onset.UNKNOWN.value:  # nothing shows what came first
         return True
     claimed = set(finding.claim.facts)
-    explained = [fact for fact in incident.troubles if fact.id in claimed]
+    troubles = _troubles_by_id(data, incident.number) if incident.number else {}
+    explained = [troubles[fact_id] for fact_id in claimed if fact_id in troubles]
     is_after_fencing = any(fact.kind is FactKind.FENCING_NOTIFIED and fact is not onset[0] for fact in explained)
     if is_after_fencing or not any(can_explain(finding, fact) for fact in onset):
         return False
@@ -85,6 +88,11 @@ def is_about_fault(incident: Incident, finding: Finding) -> bool:
     if explained:
         return onset[0].kind is not FactKind.FAILED and all(map(is_fencing, explained))
     return finding.time is None or microseconds(finding.time) <= order_of(onset[-1]) + SETTLED
+
+
+@per_cluster
+def _troubles_by_id(data: ClusterData, number: int) -> dict[str, Fact]:
+    return {fact.id: fact for fact in incidents_of(data)[number - 1].troubles}
 
 
 def can_explain(finding: Finding, trouble: Fact) -> bool:

@@ -9,6 +9,7 @@ from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDIN
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incidents.account.commands import confirming_command, joining_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course import RecoveryCourse
@@ -106,6 +107,9 @@ def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) 
     for fact in incident.troubles:
         if fact.kind is FactKind.FENCING_CONFIRMED:
             yield _action_link(data, LinkRole.REPAIR, [fact])
+    for obstacle in (fact_with_id(data, statement.facts[0]) for statement in course.obstacles):
+        if obstacle.kind is FactKind.ABSENT and (command := joining_command(data, obstacle)):
+            yield _action_link(data, LinkRole.REPAIR, [command])
     yield from _clean_up_links(data, incident, ending)
 
 
@@ -161,7 +165,12 @@ def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) 
 
 
 def _action_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
-    return link_of(role, facts[0].begin, describe_start(data, facts, None), facts)
+    statement = describe_start(data, facts, None)
+    if facts[0].kind is FactKind.FENCING_CONFIRMED and (command := confirming_command(data, facts[0])):
+        what = describe_start(data, [command], None).text
+        text = Phrase("{what} to confirm that {node} was off", what=what, node=facts[0].node)
+        statement = statement_of(text, [*facts, command])
+    return link_of(role, facts[0].begin, statement, facts)
 
 
 def _end_link(role: LinkRole, fact: Fact) -> AccountLink | None:

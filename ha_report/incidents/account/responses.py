@@ -8,6 +8,7 @@ from ha_report.facts.all_facts import facts_following, facts_of
 from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.commands import clearing_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage
@@ -141,7 +142,7 @@ def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
 
 
 def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
-    """Yield the end of a ban that neither a clean-up nor the restart of its node explains."""
+    """Yield the end of a ban that neither a logged clean-up nor the restart of its node explains."""
     restarted = {fact.node for fact in incident.facts if fact.kind in (FactKind.ABSENT, FactKind.FENCED)}
     failures = (fact for fact in incident.troubles if fact.kind is FactKind.FAILED and fact.node not in restarted)
     latest = {(fact.resource, fact.node): fact for fact in failures}.values()
@@ -153,5 +154,7 @@ def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
         if ban.end and ban.end.latest_us
     ]
     for facts in group_similar(bans, by_end=True):
-        if facts[0].end and (statement := describe_end(facts, None)):
+        if command := clearing_command(data, facts[0]):
+            yield link_of(LinkRole.REPAIR, command.begin, describe_start(data, [command], None), [command])
+        elif facts[0].end and (statement := describe_end(facts, None)):
             yield link_of(LinkRole.RESPONSE, facts[0].end, statement, facts)._replace(label=Phrase("Ban lifted"))

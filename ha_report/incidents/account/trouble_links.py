@@ -6,7 +6,6 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import SETTLED
-from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -17,14 +16,12 @@ from ha_report.incidents.account.fault import (
     cause_key,
     fault_finding,
     is_fencing,
-    is_spontaneous,
     onset_of,
     telling_findings,
 )
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, LinkRole, explained_by, link_of
-from ha_report.incidents.account.responses import run_after
-from ha_report.incidents.client_services import service_of
-from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.account.trouble_roles import TroubleRoles
+from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding, Topic
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
@@ -37,7 +34,7 @@ _IMPLIED_ABSENCES = (Onset.FENCED.value, Onset.UNKNOWN.value, Onset.LEFT.value)
 
 def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Iterator[ExplainedLink]:
     """Yield the fault, then the other troubles.  Repeats share a link, and a cause is attached only to its first."""
-    telling, fault, onset = telling_findings(findings), fault_finding(incident, findings), onset_of(incident)
+    telling, fault, onset = telling_findings(findings), fault_finding(data, incident, findings), onset_of(incident)
     owners = _findings_by_trouble(incident, telling)
 
     def repeat_key(fact: Fact) -> tuple[object, ...]:
@@ -51,9 +48,10 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
     else:
         yield explained_by(stop_link(data, incident, LinkRole.FAULT), fault)
     told = {cause_key(fault)} if fault else set()
+    roles = TroubleRoles(data, incident)
     for facts in _with_similar_joined(list(groups.values())):
         finding = owners.get(facts[0].id)
-        link = _trouble_link(data, _role_of(data, incident, facts[0]), facts)
+        link = _trouble_link(data, roles.of(facts[0]), facts)
         if finding is None or cause_key(finding) in told:
             yield ExplainedLink(link)
         else:
@@ -134,53 +132,6 @@ def _trouble_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> A
     is_repeated = len({fact.resource or fact.node for fact in facts}) == 1 and (len(facts) > 1 or first.occurrences > 1)
     statement = describe_recurrence(facts, time_formatter(data)) if is_repeated else describe_start(data, facts, None)
     return link_of(role, first.begin, statement, facts)._replace(holds=facts[-1].lasts, states_time=is_repeated)
-
-
-def _role_of(data: ClusterData, incident: Incident, trouble: Fact) -> LinkRole:
-    """A later trouble held the recovery up if a service was waiting for what failed.  A new one is a further fault."""
-    if trouble.kind is FactKind.FENCING_FAILED:
-        return LinkRole.OBSTACLE
-    if trouble.kind in (FactKind.FENCING_NOTIFIED, FactKind.RAN_TWICE):
-        return LinkRole.AFTERMATH
-    is_new = is_spontaneous(trouble) or (trouble.detail == "stop" and _follows_calm(incident, trouble))
-    if is_new and not any(_was_down_before(outage, trouble) for outage in incident.outages):
-        return LinkRole.FAULT
-    service = service_of(data, trouble.resource) if trouble.resource else None
-    for outage in reversed(incident.outages):
-        is_waiting = outage.end is None or order_of(trouble) <= max(fact.span[1] for fact in outage.facts)
-        if is_waiting and (service is None or service.name == outage.service):
-            return LinkRole.AFTERMATH if _is_of_spare_copy(data, trouble, outage) else LinkRole.OBSTACLE
-    return LinkRole.OBSTACLE if service and _was_awaited(data, trouble) else LinkRole.AFTERMATH
-
-
-def _follows_calm(incident: Incident, trouble: Fact) -> bool:
-    """Say whether the cluster had had the time to settle since the trouble before."""
-    return not any(0 <= order_of(trouble) - order_of(fact) <= SETTLED for fact in incident.troubles if fact != trouble)
-
-
-def _was_awaited(data: ClusterData, failure: Fact) -> bool:
-    """Say whether a step towards a role failed while no other node is known to have had that role."""
-    if failure.detail not in ("start", "promote"):
-        return failure.detail == "demote"  # the next promotion waits for it
-    kind = FactKind.RAN if failure.detail == "start" else FactKind.PROMOTED
-    runs = facts_during(data, (order_of(failure), order_of(failure)), kind)
-    return not any(run.resource == failure.resource and run.node != failure.node for run in runs)
-
-
-def _was_down_before(outage: ServiceOutage, trouble: Fact) -> bool:
-    """Say whether a trouble came in the middle of an outage.  A service that is only unseen may have recovered."""
-    return any(
-        order_of(fact) < trouble.span[0] and order_of(trouble) <= fact.span[1]
-        for fact in outage.facts
-        if fact.kind is not FactKind.UNSEEN
-    )
-
-
-def _is_of_spare_copy(data: ClusterData, trouble: Fact, outage: ServiceOutage) -> bool:
-    """Say whether a copy failed to start while that on another node was being promoted."""
-    lost = (fact for fact in outage.facts if fact.kind is FactKind.NOT_PROMOTED and fact.resource == trouble.resource)
-    promotions = filter(None, (run_after(data, fact) for fact in lost))
-    return trouble.detail == "start" and any(promotion.node != trouble.node for promotion in promotions)
 
 
 def _finding_link(incident: Incident, finding: Finding) -> AccountLink:

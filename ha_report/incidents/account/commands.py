@@ -1,0 +1,47 @@
+"""Finds the commands behind what the cluster logs without a name, such as a confirmed fencing."""
+
+import re
+
+from ha_report.cluster.changes.model import COMMAND
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, NAMED_COMMAND_CHANGES_CIB, SETTLED
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.files.safe_regex import lazy_compile
+
+_CONFIRM = lazy_compile(r"\b(?:stonith_admin (?:--confirm|-C)|pcs stonith confirm)[ =](\S+)")
+_CLEAN_UP = lazy_compile(r"\b(?:crm_resource .*(?:--cleanup|-C)|(?:crm|pcs) resource cleanup)\b")
+_STOP = lazy_compile(r"\bsystemctl stop (?:pacemaker|corosync)(?![\w-])|\b(?:crm|pcs) cluster stop\b")
+_START = lazy_compile(r"\bsystemctl start (?:pacemaker|corosync)(?![\w-])|\b(?:crm|pcs) cluster start\b")
+
+
+def confirming_command(data: ClusterData, confirmation: Fact) -> Fact | None:
+    """Return the command that declared a node to be off."""
+    commands = _commands_before(data, order_of(confirmation), NAMED_COMMAND_CHANGES_CIB, _CONFIRM)
+    return next((fact for fact in commands if confirmation.node in _CONFIRM.findall(str(fact.detail))), None)
+
+
+def clearing_command(data: ClusterData, ban: Fact) -> Fact | None:
+    """Return the clean-up of a resource that ended its ban."""
+    commands = _commands_before(data, ban.span[1], NAMED_COMMAND_CHANGES_CIB, _CLEAN_UP)
+    return next(
+        (fact for fact in commands if ban.resource in str(fact.detail).split() and order_of(fact) > order_of(ban)), None
+    )
+
+
+def leaving_command(data: ClusterData, absence: Fact) -> Fact | None:
+    """Return the command on a node that stopped its cluster software."""
+    commands = _commands_before(data, order_of(absence), SETTLED, _STOP) if absence.how == "request" else []
+    return next((fact for fact in commands if fact.node == absence.node), None)
+
+
+def joining_command(data: ClusterData, absence: Fact) -> Fact | None:
+    """Return the command on a node that started its cluster software again."""
+    commands = _commands_before(data, absence.span[1], SETTLED, _START)
+    return next((fact for fact in commands if fact.node == absence.node and order_of(fact) > order_of(absence)), None)
+
+
+def _commands_before(data: ClusterData, time_us: int, reach_us: int, pattern: re.Pattern[str]) -> list[Fact]:
+    """Return the matching commands shortly before a time, the latest first."""
+    changes = facts_during(data, (time_us - reach_us, time_us + CLOCK_SKEW), FactKind.CHANGED)
+    return [fact for fact in reversed(changes) if fact.how == COMMAND and pattern.search(str(fact.detail))]

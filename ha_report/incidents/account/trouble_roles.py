@@ -1,0 +1,82 @@
+"""Decides whether a later trouble is a further fault, an obstacle or aftermath."""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import TimeIndex
+from ha_report.cluster.nodes.fence_devices import fence_devices
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.effects import FENCING_RESULTS
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.incidents.account.fault import is_spontaneous
+from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.account.responses import run_after
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.model import Incident, ServiceOutage
+
+
+class TroubleRoles:
+    """The roles of the troubles of one incident, which may have thousands of them and of outages."""
+
+    def __init__(self, data: ClusterData, incident: Incident) -> None:
+        self._data = data
+        self._devices = fence_devices(data)
+        self._troubles = TimeIndex(incident.troubles, lambda fact: (order_of(fact), order_of(fact)))
+        down = (fact for outage in incident.outages for fact in outage.facts if fact.kind is not FactKind.UNSEEN)
+        self._down = TimeIndex(down, lambda fact: (order_of(fact), fact.span[1]))
+        by_end = sorted(incident.outages, key=_end_us)
+        self._last_outages: dict[str | None, ServiceOutage] = {
+            key: outage
+            for outage in by_end
+            for key in (outage.service, None)  # None: of any service
+        }
+        results = (fact.span[1] for fact in incident.troubles if fact.kind in FENCING_RESULTS)
+        self._fencing_settled_us = max(results, default=None)
+
+    def of(self, trouble: Fact) -> LinkRole:
+        """A trouble held the recovery up if a service was waiting for what failed.  A new one is a further fault."""
+        if trouble.kind is FactKind.FENCING_FAILED:
+            return LinkRole.OBSTACLE
+        if trouble.kind in (FactKind.FENCING_NOTIFIED, FactKind.RAN_TWICE) or self._is_of_idle_device(trouble):
+            return LinkRole.AFTERMATH
+        is_new = is_spontaneous(trouble) or (trouble.detail == "stop" and self._follows_calm(trouble))
+        if is_new and not self._is_amid_outage(trouble):
+            return LinkRole.FAULT
+        service = service_of(self._data, trouble.resource) if trouble.resource else None
+        outage = self._last_outages.get(service.name if service else None)
+        if outage and order_of(trouble) <= _end_us(outage):
+            return LinkRole.AFTERMATH if _is_of_spare_copy(self._data, trouble, outage) else LinkRole.OBSTACLE
+        return LinkRole.OBSTACLE if service and _was_awaited(self._data, trouble) else LinkRole.AFTERMATH
+
+    def _is_of_idle_device(self, trouble: Fact) -> bool:
+        """Say whether a fence device failed when no fencing was waiting for it any more."""
+        is_settled = self._fencing_settled_us is not None and self._fencing_settled_us < order_of(trouble)
+        return is_settled and trouble.resource in self._devices
+
+    def _follows_calm(self, trouble: Fact) -> bool:
+        """Say whether the cluster had had the time to settle since the trouble before."""
+        return self._troubles.overlapping(order_of(trouble) - SETTLED, order_of(trouble)) == [trouble]
+
+    def _is_amid_outage(self, trouble: Fact) -> bool:
+        """Say whether a service was already down.  One that is only unseen may have recovered."""
+        down = self._down.overlapping(order_of(trouble), order_of(trouble))
+        return any(order_of(fact) < trouble.span[0] for fact in down)
+
+
+def _end_us(outage: ServiceOutage) -> int:
+    return max(fact.span[1] for fact in outage.facts)
+
+
+def _was_awaited(data: ClusterData, failure: Fact) -> bool:
+    """Say whether a step towards a role failed while no other node is known to have had that role."""
+    if failure.detail not in ("start", "promote"):
+        return failure.detail == "demote"  # the next promotion waits for it
+    kind = FactKind.RAN if failure.detail == "start" else FactKind.PROMOTED
+    runs = facts_during(data, (order_of(failure), order_of(failure)), kind)
+    return not any(run.resource == failure.resource and run.node != failure.node for run in runs)
+
+
+def _is_of_spare_copy(data: ClusterData, trouble: Fact, outage: ServiceOutage) -> bool:
+    """Say whether a copy failed to start while that on another node was being promoted."""
+    lost = (fact for fact in outage.facts if fact.kind is FactKind.NOT_PROMOTED and fact.resource == trouble.resource)
+    promotions = filter(None, (run_after(data, fact) for fact in lost))
+    return trouble.detail == "start" and any(promotion.node != trouble.node for promotion in promotions)

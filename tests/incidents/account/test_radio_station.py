@@ -1,0 +1,104 @@
+"""The accounts of incidents in a lab's radio station agree with the truth.md of each."""
+
+import re
+from functools import cache
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import pytest
+from click.testing import CliRunner
+
+from ha_report.commands.main import main
+from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.bulk
+
+
+def run(command, case, *options):
+    [bundle] = ROOT.glob(f"tests/data/radio_station/*-{case}/in/bundle.tar.xz")
+    return CliRunner().invoke(main, [command, str(bundle), *options], catch_exceptions=False).stdout
+
+
+@cache
+def documents(case, incident):
+    with TemporaryDirectory() as folder:
+        run("analyze", case, "-o", folder, "--incident", str(incident))
+        return {path.stem: path.read_text() for path in Path(folder).glob("*.md")}
+
+
+def section(case, heading, incident=1):
+    return documents(case, incident)["postmortem"].split(f"## {heading}")[1].partition("\n## ")[0]
+
+
+def only_line(text, words):
+    [line] = [line for line in text.splitlines() if words in line]
+    return line
+
+
+def test_what_ended_an_outage_lies_after_its_last_failed_start():
+    timeline = section("spool-and-ban", "Timeline")
+    assert "allowed g_onair on node02" in only_line(timeline, "let the service start")
+    assert "12:59:04" in only_line(timeline, "--cleanup")
+    assert "banned" in section("spool-and-ban", "Summary")
+    assert "/var/lib/playout is full" in section("spool-and-ban", "Cause")
+
+
+@pytest.mark.parametrize(("case", "incident"), [("spool-and-ban", 1), ("forgot-maintenance", 2)])
+def test_the_wait_before_an_operation_is_no_part_of_its_duration(case, incident):
+    [seconds] = re.findall(r"stop operation of \w+ took ([\d.]+) s", section(case, "Recovery", incident))
+    assert float(seconds) == pytest.approx(3, abs=0.2)
+
+
+def test_the_phases_of_a_repeated_failure_are_those_of_one_interruption():
+    assert re.search(r"longest interruption .* until it was noticed", section("stale-failcount", "Recovery"))
+
+
+def test_maintenance_mode_hides_a_crash_from_the_cluster_but_not_from_the_report():
+    case = "forgot-maintenance"
+    assert "Obstacle" in only_line(section(case, "Timeline"), "out of maintenance mode")
+    assert "maintenance mode" in section(case, "Summary")
+    assert "automatically" not in section(case, "Summary")
+    assert "checked every" not in section(case, "Recovery")
+    assert "SIGSEGV" in section(case, "Cause")
+
+
+def test_a_stop_by_hand_has_its_own_measure():
+    assert "by hand" in section("forgot-maintenance", "To prevent a repeat", 2)
+
+
+def test_a_move_belongs_to_the_standby_and_not_to_the_reboot_after_it():
+    assert "standby" in only_line(run("list", "planned-reboot"), "moved it to node02")
+
+
+@pytest.mark.parametrize("case", ["bmc-dead", "forgot-maintenance"])
+def test_the_total_of_a_sole_incident_is_its_downtime(case):
+    downtime, total = re.findall(r"g_onair .*?(\d+ s to \d+ s)", run("list", case))
+    assert downtime == total
+
+
+def test_a_failed_fencing_is_told_with_its_cause_its_repair_and_what_it_leaves():
+    case = "bmc-dead"
+    assert re.search(r"fencing.*node01 is still out", section(case, "Summary"))
+    assert "login" in section(case, "Cause")
+    assert "Repair" in only_line(section(case, "Timeline"), "stonith_admin --confirm")
+    assert "Aftermath" in only_line(section(case, "Timeline"), "fence failed to start")
+    assert "next fencing may fail" in section(case, "What remains")
+    assert set(re.findall(r"fenc.*node01.* (\d) times", documents(case, 1)["report"])) == {"4"}
+
+
+def test_a_loss_of_quorum_is_told_once_with_what_people_did():
+    timeline = section("quorum", "Timeline")
+    assert only_line(timeline, "lost quorum").count("13:03:37") == 1
+    assert "Obstacle" in only_line(timeline, "systemctl stop")
+    assert "Repair" in only_line(timeline, "systemctl start")
+    assert "quorum" in only_line(section("quorum", "Cause"), "g_onair")
+
+
+def test_the_title_has_the_time_of_the_fault():
+    assert documents("test-listener", 1)["postmortem"].splitlines()[0].endswith("13:09:11")
+
+
+def test_the_bars_of_a_chart_have_their_own_lengths_and_reach_the_recovery():
+    bars = re.findall(r"interrupted for (.*) s :crit, .* (\S+)\.\d+", documents("spool-and-ban", 1)["report"])
+    assert sum(float(length) for length, _ in bars) < 41
+    assert bars[-1][1] == "12:59:24"
