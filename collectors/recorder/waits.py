@@ -34,6 +34,7 @@ _STORAGE_CHANNEL = re.compile(
 _MEASURE_S, _MAX_MEASURED = 0.25, 4
 _STARVED_SHARE = 0.1  # of a processor, for a process that is ready to run
 _MAX_OTHERS, _MAX_CONNECTIONS = 3, 32
+_MAX_LOCK_HOLDERS = 16
 _STANDARD_STREAMS = (0, 1, 2)
 
 
@@ -83,7 +84,7 @@ class WaitFinder:
 
     def _ordinary_wait(self, pid: int, call: Call, file: str) -> Wait | None:
         if call.kind == "sleep":
-            return Wait({"wait": "sleep"})
+            return _sleep(pid)
         if re.search(r"pipe|fifo|wait_for_partner", call.channel):
             return _pipe_wait(pid, file)
         if file.startswith("/dev/"):
@@ -179,6 +180,22 @@ def _lock_holders(pid: int, file: str) -> list[int]:
             return [taker]
     holders = [user for user, number in users_of({file}) if "\nlock:" in read(f"/proc/{user}/fdinfo/{number}")]
     return oldest_first(set(holders) - {pid})[:1]
+
+
+def _sleep(pid: int) -> Wait:
+    """Return a sleep, with an open file that another process has locked: SQLite, for one, polls for its locks.
+
+    Files that the parent has open, too, were merely inherited.
+    """
+    files = {name for name in descriptors_of(pid).values() if name.startswith("/")}
+    files -= set(descriptors_of(counter(read(f"/proc/{pid}/status"), "PPid:")).values())
+    locks = rows("/proc/locks") if files else []
+    writers = {int(row[4]) for row in locks if row[1] != "->" and row[3] == "WRITE"} - {pid}
+    for writer in sorted(writers)[-_MAX_LOCK_HOLDERS:]:
+        for number, name in descriptors_of(writer).items():
+            if name in files and " WRITE " in read(f"/proc/{writer}/fdinfo/{number}"):
+                return Wait({"wait": "sleep", "object": name}, [writer])
+    return Wait({"wait": "sleep"})
 
 
 def _named_paths(pid: int) -> list[str]:

@@ -26,6 +26,7 @@ from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import end_of_moment
 from ha_report.results.trouble_evidence import TroubleEvidence
 from ha_report.times import instant
+from ha_report.troubles.from_lost_nodes import NodeTrouble
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 _UNIT_ENDS = lazy_compile(r"Stopping |\S+: \w+ process exited")
@@ -67,7 +68,7 @@ class LazyEvidence:
         passage = [*self.said, *(message for message in self.log_ends if quoted.isdisjoint(message.lines))]
         said = passage_clues(passage)
         begin_us, _ = since_known_well(data, trouble, trouble.period)
-        period = TimeRange(begin_us, _end_of_service(trouble, passage) or trouble.time_us)
+        period = TimeRange(begin_us, _end_of_service(trouble, passage) or _end_of_machine(trouble) or trouble.time_us)
         before, shapes = messages_before(data, trouble, period), {message.shape for message in passage}
         texts = (*trouble.reasons, *(clue.text for clue in said))
         used = used_things(data, voice_of(data, trouble), texts, before)
@@ -110,6 +111,13 @@ def _end_of_service(trouble: Trouble, passage: Sequence[LogMessage]) -> int | No
     for message in reversed(passage):
         if message.program == "systemd" and _UNIT_ENDS.match(message.text):
             return end_of_moment(message.time_us)
+    return None
+
+
+def _end_of_machine(trouble: Trouble) -> int | None:
+    """Return the moment before a lost node booted, if the others missed it only later.  That boot is no evidence."""
+    if isinstance(trouble, NodeTrouble) and trouble.boot_end and trouble.boot_end.boot.time_us < trouble.time_us:
+        return trouble.boot_end.boot.time_us - ROUNDING
     return None
 
 

@@ -267,7 +267,8 @@ def _exited_on_late_fencing_notice(data: ClusterData, absence: Absence, run: Awa
     if time_us is None:
         return False
     was_notified = logged_by(data, absence.node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
-    has_restarted = logged_by(data, absence.node, time_us - NEW_MEMBERSHIP, time_us, "stack-started")
+    delay_us = NEW_MEMBERSHIP if absence.fenced else LONGEST_TOKEN  # the notice of an earlier fencing awaits the token
+    has_restarted = logged_by(data, absence.node, time_us - delay_us, time_us, "stack-started")
     if run.before and was_notified and has_restarted:
         return True
     is_clean_exit = absence.departure is not None and absence.departure.kind == "shutdown"  # so it was not reset now

@@ -2,7 +2,8 @@
 
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.event_lookups import logged_by
-from ha_report.cluster.nodes.signs_of_life import pause_ms
+from ha_report.cluster.nodes.departures import departures
+from ha_report.cluster.nodes.signs_of_life import pause_ms, silent_since
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
 from ha_report.history.time_bounds import Bounds, first_of, within
 from ha_report.logs.reader.merged_logs import log_reader
@@ -20,9 +21,16 @@ def frozen_since(data: ClusterData, node: str, lost: Bounds, halt: Bounds) -> Bo
         if report.time_us is None:
             continue
         paused_us, woke_us = report.time_us - round(pause_ms(report) * MILLISECOND), report.time_us - CLOCK_SKEW
-        if paused_us <= lost.latest_us < woke_us and _is_silent(data, node, Window(lost.latest_us, woke_us)):
-            return within(first_of(paused_us, halt.earliest_us), lost.latest_us)
+        missed_us = lost.latest_us if lost.latest_us < woke_us else _missed_us(data, node, paused_us, woke_us)
+        if missed_us and paused_us <= missed_us and _is_silent(data, node, Window(missed_us, woke_us)):
+            return within(first_of(paused_us, halt.earliest_us), missed_us)
     return halt
+
+
+def _missed_us(data: ClusterData, node: str, paused_us: int, woke_us: int) -> int | None:
+    """Return since when a node was silent that was lost during a pause, but rejoined before it was fenced."""
+    losses = (loss for loss in departures(data) if loss.node == node and paused_us <= loss.time_us < woke_us)
+    return next((silent_since(data, loss) for loss in losses), None)
 
 
 def _is_silent(data: ClusterData, node: str, period: Window) -> bool:

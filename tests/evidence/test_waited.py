@@ -70,6 +70,8 @@ WAITS = {
     "memory, as a.slice had reached": ["wait=memory-limit object=a.slice"],
     "a free processor; xz used the most processor time": ["wait=cpu"],
     "waiting for free memory": ["wait=memory"],
+    "Raise the limit of the cgroup of ask": ["wait=memory channel=mem_cgroup_handle_over_high"],
+    "polling; it had /srv/db open, which dump had locked": ["wait=sleep object=/srv/db blocker=6", HOLDER],
     "waiting for a semaphore": ["wait=semaphore"],
     "the kernel, in rtnl_lock": ["wait=kernel object=rtnl_lock"],
     "ask was sleeping or polling": ["", "pid=6 role=child of=5 program=sleep wait=sleep"],

@@ -113,7 +113,7 @@ def _boot_reports(data: ClusterData, node: str, journal_boots: list[ListedBoot])
     if not boot_events:
         for stop in timed_between(written_by(data, node, ("machine-stopping",)), 0, END_OF_TIME):
             boot_events += timed_between(journal_starts, stop.time_us, END_OF_TIME)[:1]
-    begin_us, end_us = data.gathered_since_us, data.window_us[1]
+    begin_us, end_us = _logged_since_us(data), data.window_us[1]
     for before, row in zip([None, *journal_boots], journal_boots, strict=False):
         if (before or kernel_starts) and begin_us and end_us and begin_us <= row.first_us <= end_us + SAME_BOOT:
             yield Boot(node, row.first_us, row.source, None, last_us=before.last_us if before else None)
@@ -122,6 +122,14 @@ def _boot_reports(data: ClusterData, node: str, journal_boots: list[ListedBoot])
     for boot_event in dict.fromkeys(boot_events):
         if not _has_wrong_clock(data, boot_event):
             yield Boot(node, boot_event.time_us, Source(boot_event.file, boot_event.line), boot_event.value)
+
+
+@per_cluster
+def _logged_since_us(data: ClusterData) -> int | None:
+    """Return when the logs of a bundle begin.  Its scheduler inputs and the logs of its services can be much older."""
+    logs = (file for file in data.inputs if file.is_log and not file.path.endswith("service_logs.txt"))
+    times = (file.first_time_us - ROUNDING for file in logs if file.path in data.gathered and file.first_time_us)
+    return last_of(min(times, default=None), data.gathered_since_us)
 
 
 def _has_wrong_clock(data: ClusterData, boot_event: TimedEvent) -> bool:

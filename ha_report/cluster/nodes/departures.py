@@ -157,7 +157,8 @@ def _down_unnoticed_us(data: ClusterData, node: str, since_us: int, time_us: int
     states = [event for event in states if event.value in LOST_STATES or event.time_us > last_us + ROUNDING]
     if time_us - last_us > LONGEST_TOKEN or any(event.node == node != event.writer for event in states):
         return None
-    signs = timed_between(events_of(data, "fencing-device-result", "link-lost"), last_us, restart_us - 1)
+    alive_us = max(last_us, since_us)  # `last_us` may be rounded down to before it joined
+    signs = timed_between(events_of(data, "fencing-device-result", "link-lost"), alive_us, restart_us - 1)
     return next((event.time_us for event in signs if event.node in (node, None)), restart_us - ROUNDING)
 
 

@@ -8,6 +8,7 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, RECORDER_TICKS, SAME_B
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.evidence.waited.node_silence import NodeSilence, SilenceKind, boot_time_us, silence_of, stalled_samples
+from ha_report.evidence.waited.polled_files import polled_file
 from ha_report.evidence.waited.recorded_clues import activity, top_user, top_user_for
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of, wait_of_trouble
 from ha_report.evidence.waited.wait_words import awaited, halted_state, top_use, who
@@ -36,7 +37,17 @@ def recorded_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause 
         return None
     clause = Phrase("it timed out, as {activity}", activity=activity(wait))
     sources = tuple(line.source for line in wait.lines)
-    return Cause(CauseKind.WAIT, Basis.NONE, CAUSE_UNKNOWN, clause, sources=sources, parts=(_sightings(data, wait),))
+    cause = Cause(CauseKind.WAIT, Basis.NONE, CAUSE_UNKNOWN, clause, sources=sources, parts=(_sightings(data, wait),))
+    if polled := polled_file(data, trouble, wait):
+        return cause._replace(
+            basis=Basis.STATED,
+            confidence=LIKELY,
+            clause=Phrase.joined([clause, polled.observation], "; "),
+            culprit=polled.path,
+            sources=(*sources, *polled.sources),
+            fix=(polled.step,),
+        )
+    return cause
 
 
 def _wait_cause(data: ClusterData, trouble: Trouble, wait: LastingWait, clause: str) -> Cause:
@@ -101,7 +112,7 @@ def _step(wait: LastingWait, node: str | None) -> str:
     if kind.endswith("-limit") or last.word("io_limit"):
         return Phrase(
             "Raise the limit of {group} on {node}, or move other work out of it.",
-            group=last.word("io_limit") or name,
+            group=last.word("io_limit") or name or Phrase("the cgroup of {who}", who=who(last)),
             node=node,
         )
     if kind in ("cpu", "memory"):

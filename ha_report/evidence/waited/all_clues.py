@@ -1,7 +1,7 @@
 """Joins the recorder's clues and those of the logs."""
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.evidence.waited.logged_clues import interrupted_work_clues, long_job_clues
+from ha_report.evidence.waited.logged_clues import interrupted_work_clues, long_job_clues, shared_file_clues
 from ha_report.evidence.waited.recorded_clues import recorded_clues
 from ha_report.evidence.waited.slow_runs import wait_of_trouble
 from ha_report.evidence.waited.wait_words import awaited
@@ -14,6 +14,8 @@ def waited_clues(data: ClusterData, trouble: Trouble, timed_out_run: TimeRange |
     clues = list(recorded_clues(data, trouble))
     if timed_out_run:
         wait = wait_of_trouble(data, trouble)
+        if wait and wait.kind == "sleep":
+            clues += shared_file_clues(data, trouble, timed_out_run, wait.chain[0].command)
         logged = (*long_job_clues(data, trouble, timed_out_run), *interrupted_work_clues(data, trouble, timed_out_run))
         clues += [clue._replace(is_minor=bool(wait and awaited(wait))) for clue in logged]
     return tuple(clue._replace(rank=rank) for rank, clue in enumerate(clues))

@@ -83,6 +83,24 @@ def long_job_clues(data: ClusterData, trouble: Trouble, run: TimeRange) -> Itera
         yield Clue(Phrase.joined(clauses, "; "), proof, instant(job.start.time_us))
 
 
+def shared_file_clues(data: ClusterData, trouble: Trouble, run: TimeRange, command: str) -> Iterator[Clue]:
+    """Yield the latest jobs whose logged start names a file that is also an argument of the operation's `command`."""
+    paths = {word for word in command.split()[1:] if word.startswith("/") and not word.startswith("/dev/")}
+    if trouble.node is None or not paths:
+        return
+    period = TimeRange(run.begin_us - JOB_HISTORY, run.begin_us + ROUNDING)
+    clues: dict[str, Clue] = {}
+    for message in system_messages(data, trouble.node, period, _is_job_line):
+        job, shared = unit_job_in(message), paths.intersection(message.text.rstrip(".").split())
+        if job is None and (finished := finished_unit_in(message)):
+            clues.pop(finished, None)
+        elif job and shared and job.verb.startswith("Start") and job.unit != unit_name(trouble.agent):
+            started = Phrase("{job} started at {time}", job=job.unit, time=format_time(message.time_us))
+            both = Phrase("both it and {resource} use {path}", resource=trouble.resource, path=min(shared))
+            clues[job.unit] = Clue(Phrase.joined([started, both], "; "), message.lines[:1], instant(message.time_us))
+    yield from list(clues.values())[-_MAX_CLUES:]
+
+
 def _is_job_line(line: str) -> bool:
     return _JOB_LINE.search(line) is not None
 

@@ -30,7 +30,11 @@ def recorded_clues(data: ClusterData, trouble: Trouble) -> Iterator[Clue]:
 def wait_sentence(wait: LastingWait) -> str:
     """Return which process waited for what, and how often the recorder saw that."""
     process = wait.chain[0]
-    if wait.kind in ("stopped", "frozen"):
+    if wait.look.heading.word("behind"):  # the processes are those of the other unit
+        waiter = wait.look.heading.word("unit") or wait.look.heading.word("resource")
+        clauses = [Phrase("{who} waited for {thing}", who=waiter, thing=awaited(wait))]
+        clause = Phrase.joined([*clauses, Phrase("{who} had not ended", who=who(process))], "; ")
+    elif wait.kind in ("stopped", "frozen"):
         clause = Phrase("{who} was {state}", who=process.word("program"), state=halted_state(wait.look, process))
     elif thing := awaited(wait):
         clause = Phrase("{who} waited for {thing}", who=process.word("program"), thing=thing)

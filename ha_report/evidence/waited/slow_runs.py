@@ -16,6 +16,7 @@ from ha_report.times import SECOND
 from ha_report.troubles.model import Trouble, TroubleKind
 
 UNSPECIFIC_WAITS = ("", "sleep", "busy")  # they name nothing that held the process up
+_MEMORY_LIMIT_CHANNELS = ("mem_cgroup_oom", "mem_cgroup_handle_over_high")  # mm/memcontrol.c
 _MAX_LOOKS, _MAX_PROCESSES, _MAX_CHAIN = 60, 100, 4
 
 
@@ -169,6 +170,8 @@ def lasting_wait(looks: Sequence[Look]) -> LastingWait | None:
 def kind_of(process: RecorderLine) -> str:
     """Return the kind of a process's wait."""
     kind = process.word("wait")
+    if kind == "memory" and process.word("channel").lstrip("_").startswith(_MEMORY_LIMIT_CHANNELS):
+        return "memory-limit"  # of a group that the recorder could not see
     return "dns" if kind == "peer" and process.word("object").endswith(":53") else kind
 
 

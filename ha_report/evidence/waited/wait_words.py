@@ -98,7 +98,7 @@ def _kernel_resource(kind: str, name: str) -> str | None:
     if kind == "cpu-limit":
         return Phrase("processor time, as {group} had reached its limit", group=name)
     if kind == "memory-limit":
-        return Phrase("memory, as {group} had reached its limit", group=name)
+        return Phrase("memory, as {group} had reached its limit", group=name or Phrase("its cgroup"))
     if kind == "cpu":
         return Phrase("a free processor")
     if kind == "memory":

@@ -79,6 +79,17 @@ def test_a_named_pipe_is_taken_from_the_arguments(start, tmp_path):
     assert waiting(start("cat", tmp_path / "control"), "fifo").word("object") == f"{tmp_path}/control"
 
 
+def test_a_process_that_polls_for_a_lock_has_its_holder(start, tmp_path):
+    code = (
+        "import sqlite3, time; db = sqlite3.connect('db', 99); db.execute('begin exclusive'); print(); time.sleep(99)"
+    )
+    holder = start(sys.executable, "-Suc", code)
+    holder.stdout.readline()
+    line = waiting(start(sys.executable, "-Suc", code), "sleep")
+    assert (line.word("object"), line.number("blocker")) == (f"{tmp_path}/db", holder.pid)
+    assert not waiting(holder, "sleep").word("blocker")
+
+
 def test_work_and_sleep_are_told_apart(start):
     assert waiting(start("sleep", "99"), "sleep", "server", "lock").word("wait") == "sleep"
     assert waiting(start("sh", "-c", "while :; do :; done"), "busy", "cpu", "cpu-limit").word("state") == "R"

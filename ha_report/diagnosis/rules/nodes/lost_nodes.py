@@ -35,7 +35,14 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_node_findings
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_node_findings
 from ha_report.diagnosis.rules.nodes.shutdown_sentences import abrupt_log_end_part, loss_headline, no_rejoin_parts
-from ha_report.facts.episodes import Episode, episodes, fact_of_fencing, is_fenced_for_failure, quorum_lost_in
+from ha_report.facts.episodes import (
+    Episode,
+    episodes,
+    episodes_during,
+    fact_of_fencing,
+    is_fenced_for_failure,
+    quorum_lost_in,
+)
 from ha_report.facts.model import Fact
 from ha_report.facts.of_fencing import request_facts
 from ha_report.history.absences import Onset
@@ -76,12 +83,29 @@ def node_lost(data: ClusterData) -> Iterator[Finding]:
         was_member = departure.kind == "fenced" or episode.onset is Onset.FENCED
         if (was_member or episode.fenced) and is_fenced_for_failure(data, episode):
             continue
+        if was_member and _was_fenced_for_earlier_loss(data, episode):
+            continue
         if was_member:
             yield _fenced_finding(data, episode)
         else:
             yield _lost_finding(data, episode)
     if separated_nodes(data) is None:
         yield from offline_node_findings(data)
+
+
+def _was_fenced_for_earlier_loss(data: ClusterData, episode: Episode) -> bool:
+    """Say whether the node had come back while its fencing was pending.  The finding on that loss tells the fencing."""
+    request = episode.absence.request if episode.absence else None
+    if request is None:
+        return False
+    losses = (other.departure for other in episodes_during(data, (request.time_us, request.time_us)))
+    return any(
+        loss.node == episode.node
+        and loss.kind in ("lost", "cut off")
+        and loss.back_us is not None
+        and loss.time_us <= request.time_us < loss.back_us <= episode.departure.time_us
+        for loss in losses
+    )
 
 
 def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
