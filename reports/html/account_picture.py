@@ -24,6 +24,7 @@ from reports.summary.summary_data import Verdict
 from reports.text.formatting import common_day
 
 MAX_BOXES = 7  # side by side on a laptop
+LONG_NAME = 16  # characters that a narrow box would break
 
 
 class LinkBox(NamedTuple):
@@ -34,10 +35,16 @@ class LinkBox(NamedTuple):
     detail: str | None  # where the label alone says too little
     source: Source | None
 
+    @property
+    def is_wide(self) -> bool:
+        """Whether it needs more room than a few short words do."""
+        return bool(self.detail) or any(len(word) >= LONG_NAME for word in self.link.label.split())
+
 
 class BarPhase(NamedTuple):
     """A phase in the bar of an outage."""
 
+    kind: str
     text: str
     left: float  # in per cent, as is `width`
     width: float
@@ -61,6 +68,7 @@ class AccountPicture(NamedTuple):
     whole_account: list[LinkBox]  # empty if `boxes` leave nothing out
     bar: OutageBar | None
     notes: list[tuple[str, str]]  # labels and texts on what took the time
+    dates_headline: bool  # it has when a node was lost, whereas the finding has when that was noticed
 
 
 def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) -> AccountPicture | None:
@@ -84,6 +92,9 @@ def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) ->
         whole_account=[box_of(link) for link in links] if len(links) > MAX_BOXES else [],
         bar=bar,
         notes=notes,
+        dates_headline=any(
+            link.kind is FactKind.ABSENT and link.title == verdict.headline and link.time.time_us for link in links
+        ),
     )
 
 
@@ -120,9 +131,11 @@ def _merged(links: Sequence[AccountLink]) -> Iterator[AccountLink]:
 
 def _detail(link: AccountLink, headlines: Collection[str]) -> str | None:
     if link.title:
-        return None if link.title in headlines else short_title(link.title)
+        has_own_label = link.kind is not None
+        return None if has_own_label and link.title in headlines else short_title(link.title)
     is_reason = link.role is LinkRole.OBSTACLE and link.is_outage
-    if is_reason or link.kind in (None, FactKind.CHANGED, FactKind.HELD):
+    is_departure = link.role is LinkRole.TRIGGER and link.kind is FactKind.ABSENT
+    if is_reason or is_departure or link.kind in (None, FactKind.CHANGED, FactKind.HELD):
         return link.statement.text
     return None
 
@@ -150,5 +163,7 @@ def _phases(course: RecoveryCourse) -> Iterator[BarPhase]:
     left = 0.0
     for kind, length_us in lengths_us.items():
         width = 100 * length_us / sum(lengths_us.values())
-        yield BarPhase(texts[kind], round(left, 2), round(width, 2), kind is course.longest)
+        yield BarPhase(
+            kind.name.lower().replace("_", "-"), texts[kind], round(left, 2), round(width, 2), kind is course.longest
+        )
         left += width

@@ -1,5 +1,6 @@
 """The picture of an incident, under the headline and in the postmortem."""
 
+from dataclasses import replace
 from itertools import pairwise
 from pathlib import Path
 
@@ -85,11 +86,27 @@ def test_the_printed_postmortem_has_it_without_the_names_of_people(browser, addr
     assert "mweber" not in picture.get_attribute("innerHTML")
 
 
+def test_markup_in_a_link_stays_text(browser, tmp_path):
+    markup = '"></template><img src=x>\u202e'
+    with data_of(SOURCES["outage"]) as data:
+        contents = report_on(data)
+    entry = contents.report.told_incident
+    links = tuple(
+        link._replace(label=markup, title=markup, statement=link.statement._replace(text=markup))
+        for link in entry.account
+    )
+    report = replace(contents.report, incidents=(entry._replace(account=links),))
+    opened(browser, write_report(contents._replace(report=report), tmp_path / "page").as_uri())
+    label, detail, *_ = seen(browser, ".links :is(.label, .detail)")
+    assert {label.text, label.get_attribute("title"), detail.text} == {markup.replace("\u202e", "\\u202e")}
+    assert found(browser, "img") == []
+
+
 def test_a_fault_and_what_followed_each_have_their_own_explanation(browser, addresses):
     media(browser, "dark")
     opened(browser, addresses["sequel"])
     assert texts(browser, "h1")[0].startswith("node02 was lost")
-    assert texts(browser, "#verdict .tags .tag")[-1] == "cause not known"
+    assert texts(browser, "#verdict .tags .tag") == ["failed", "cause not known"]
     assert texts(browser, ".sequel .tag") == ["certain"]
     [fault], [sequel] = texts(browser, ".of-fault"), texts(browser, ".of-sequel")
     assert ["leave message" in text for text in (fault, sequel)] == [True, False]

@@ -73,6 +73,16 @@ def test_the_logs_open_beside_a_claim_and_escape_returns_to_it(browser, address,
     assert browser.switch_to.active_element == link
 
 
+def test_escape_closes_a_menu_before_the_panel(browser, address):
+    opened(browser, address)
+    seen(browser, "#verdict .role-fault a")[0].click()
+    selected(browser)
+    found(browser, "#exports summary")[0].click()
+    press(browser, Keys.ESCAPE)
+    assert not found(browser, ".menu[open]")
+    assert found(browser, ".docked")
+
+
 def test_on_a_phone_the_logs_open_below_the_claim(browser, address):
     opened(browser, address)
     resized(browser, 390, 800)

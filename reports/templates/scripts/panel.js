@@ -65,12 +65,13 @@
     }
   };
   document.addEventListener("click", noteClick, { capture: true });
-  document.addEventListener("keydown", ({ key, target }) => {
+  const closeOnEscape = ({ key, target }) => {
     const clearsSearch = target.type === "search" && target.value;
-    if (key === "Escape" && !clearsSearch && !document.querySelector("dialog[open]")) {
+    if (key === "Escape" && !clearsSearch && !document.querySelector("dialog[open], .menu[open]")) {
       close();
     }
-  });
+  };
+  document.addEventListener("keydown", closeOnEscape, { capture: true }); // before a menu closes
 
   haReport.panel = { isOpen, keepingPlace, open, setOrigin };
 })();
