@@ -45,12 +45,22 @@ eventful_regex() {
     printf '%s\n' "${minutes_regex%??}"
 }
 
+# Prints the two newest rotated files of the log $1, unless they ended before the window.
+rotated_files() {
+    local rotated_file
+    # shellcheck disable=SC2012  # names of logs
+    ls -dtr -- "$1".[0-9]* "$1"-[0-9]* | tail -n 2 | while IFS= read -r rotated_file; do
+        if [ -f "$rotated_file" ] && [ "$(stat -L -c %Y -- "$rotated_file")" -ge "$from" ]; then
+            printf '%s\n' "$rotated_file"
+        fi
+    done
+} 2>/dev/null
+
 # Prints the lines that match the regex $2 in the two newest rotated files of the log $1, and in the log before its end.
 earlier_lines() {
     local rotated_log
     [ -n "$2" ] || return 0
-    # shellcheck disable=SC2012  # names of logs
-    ls -dtr -- "$1".[0-9]* "$1"-[0-9]* 2>/dev/null | tail -n 2 | while IFS= read -r rotated_log; do
+    rotated_files "$1" | while IFS= read -r rotated_log; do
         lines_of_minutes "$rotated_log" "$2" 0
     done
     lines_of_minutes "$1" "$2" 200

@@ -86,11 +86,19 @@ is_cut() {
 }
 
 # Prints the tail of the file on standard input, named $2, if it is under the directory $1 and is named like a log.
-# Login, audit, installer and general logs, and the paths $6..., are excluded.  The check uses the open file, not the
+# Login, audit, installer and general logs, and the paths $7..., are excluded.  The check uses the open file, not the
 # name that led to it.  Before the tail come up to $5 bytes of the lines that match the regex $3 in its last $4 bytes.
+# With $6, it is a rotated file, which may be compressed, and only those lines are printed.
 # shellcheck disable=SC2016  # for another shell
-end_of_named_log='real=$(readlink /proc/self/fd/0) folder=$1 name=$2 minutes=$3 searched=$4 kept=$5
-shift 5
+end_of_named_log='real=$(readlink /proc/self/fd/0) folder=$1 name=$2 minutes=$3 searched=$4 kept=$5 rotated=$6 unpack=""
+shift 6
+case $rotated:$real in
+rotated:*.gz) real=${real%.gz} unpack=gzip ;;
+rotated:*.xz) real=${real%.xz} unpack=xz ;;
+esac
+while [ -n "$rotated" ]; do
+    case ${real##*[.-]} in "" | *[!0-9]*) break ;; *) real=${real%[.-]*} ;; esac
+done
 case $real in "$folder"/*) ;; *) exit 1 ;; esac
 case ${real#"$folder"/} in
 auth* | secure* | audit* | sudo* | [bwu]tmp* | lastlog* | faillog* | faillock* | tallylog* | sulog* | sssd/* | account/* | journal/*) exit 1 ;;
@@ -102,6 +110,14 @@ case ${real##*/} in
 *) exit 1 ;;
 esac
 for other; do case $real in "$other" | "$other"[.-]*) exit 1 ;; esac; done
+if [ -n "$rotated" ]; then
+    lines=$({
+        echo
+        if [ -n "$unpack" ]; then timeout 2 "$unpack" -dc | tail -c "$searched"; else tail -c "$searched"; fi | grep -a -e "$minutes"
+    } | tail -c "$kept" | tail -n +2)
+    [ -z "$lines" ] || printf "==> %s\n%s\n" "$name" "$lines"
+    exit
+fi
 printf "==> %s\n" "$name"
 if [ -n "$minutes" ]; then
     last=$(tail -c 65536 /proc/self/fd/0 | tail -n 200 | grep -a -c "")
@@ -160,8 +176,15 @@ without_request_logs() {
     done
 }
 
+# Runs end_of_named_log on the log $1, with the regex $2.  $3 is "rotated" or empty.
+# shellcheck disable=SC2046  # paths without blanks
+read_named_log() {
+    (work='' && read_file "$1" /bin/sh -c "$end_of_named_log" sh "$(readlink -f /var/log)" "$1" \
+        "$2" "${searched_bytes:?}" "${earlier_bytes:?}" "$3" $(login_logs; log_paths))
+}
+
 logs_among() {
-    local named_shown named_count named_path named_minutes
+    local named_shown named_count named_path named_minutes named_rotated
     note_mounts
     named_shown=$(matching '^==> ' <"$1")
     local_first | {
@@ -175,10 +198,11 @@ logs_among() {
             named_shown="$named_shown
 ==> $named_path"
             : "${named_minutes=$(eventful_regex)}"
-            # shellcheck disable=SC2046  # paths without blanks
-            (work='' && read_file "$named_path" /bin/sh -c "$end_of_named_log" sh "$(readlink -f /var/log)" "$named_path" \
-                "$named_minutes" "${searched_bytes:?}" "${earlier_bytes:?}" $(login_logs; log_paths)) &&
-                named_count=$((named_count + 1))
+            read_named_log "$named_path" "$named_minutes" '' || continue
+            named_count=$((named_count + 1))
+            [ -z "$named_minutes" ] || rotated_files "$named_path" | while IFS= read -r named_rotated; do
+                read_named_log "$named_rotated" "$named_minutes" rotated
+            done
         done
         [ $named_count != 0 ]
     }

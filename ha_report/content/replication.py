@@ -43,6 +43,7 @@ def gap_entries(data: ClusterData, findings: Sequence[Finding]) -> Iterator[GapE
             spares=gap.spares,
             begin_us=gap.begin_us,
             end_us=gap.end_us,
+            may_have_ended_earlier=gap.may_have_ended_earlier,
             title=finding.title if finding else gap_clause(data, gap),
             sources=gap.copy.sources,
             proof=finding.evidence if finding else (),

@@ -10,12 +10,11 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, configured_resources
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.configuration import ConfiguredResource, DrbdConnection
-from ha_report.cluster.model.core import Event, Source, base_name
+from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.nodes.boots import has_booted_since
 from ha_report.cluster.nodes.drbd_status import (
     STANDALONE,
     UP_TO_DATE,
-    are_all_copies_known,
     drbd_connections,
     drbd_statuses,
     has_differing_blocks,
@@ -28,9 +27,10 @@ from ha_report.history.last_state import (
     cluster_nodes,
     current_away_periods,
     is_node_up,
-    promoted_nodes,
     resource_location,
 )
+
+DETACHED = ("Diskless", "Failed", "Detaching")
 
 
 class DrbdCopy(NamedTuple):
@@ -79,23 +79,6 @@ def is_numbered(device: str) -> bool:
     return device.removeprefix("drbd").isdigit()
 
 
-def is_last_copy(data: ClusterData, resource: str, node: str) -> bool:
-    """Say whether a node is known to have no better copy within reach: all others are away, or none is up to date."""
-    statuses = []
-    for device, of_device in drbd_statuses(data).items():
-        owner = cluster_resource_of(data, device)
-        if owner is None or owner.id == base_name(resource):
-            statuses += of_device
-    if promoted_nodes(data, resource) or any(status.own.disk == UP_TO_DATE for status in statuses):
-        return False
-    if are_all_copies_known(statuses):
-        return all(
-            status.own.disk in ("Inconsistent", "Diskless", "Failed") for status in statuses if status.node != node
-        )
-    others = [name for name in cluster_nodes(data) if name != node]
-    return bool(others) and all(current_away_periods(data, name) and not is_node_up(data, name) for name in others)
-
-
 def unhealthy_connections(data: ClusterData) -> Iterator[tuple[str | None, DrbdConnection]]:
     """Yield the connections that are not healthy, but for those that wait for a node on which DRBD is not running."""
     for node, row in drbd_connections(data):
@@ -119,7 +102,7 @@ def reported_disks(data: ClusterData) -> Iterator[DrbdCopy]:
     """Yield each report of a disk in the last statuses."""
     for node, row in drbd_connections(data):
         if row.disk:
-            state = _disk_state(row, row.disk, is_replica=row.role != "Primary")
+            state = own_disk_state(row)
             yield DrbdCopy(row.device, node, row.disk, row.disk_source or row.source, state, row)
         # DRBD also marks a peer as Outdated when it leaves cleanly, as for a standby.
         if row.peer_disk and is_connected(row):
@@ -127,10 +110,17 @@ def reported_disks(data: ClusterData) -> Iterator[DrbdCopy]:
             yield DrbdCopy(row.device, row.peer, row.peer_disk, row.peer_disk_source or row.source, state, row)
 
 
-def _disk_state(row: DrbdConnection, disk: str, *, is_replica: bool) -> CopyState:
+def own_disk_state(row: DrbdConnection) -> CopyState:
+    """Return what a status says of its own node's copy."""
+    return _disk_state(row, row.disk, is_replica=row.role != "Primary")
+
+
+def _disk_state(row: DrbdConnection, disk: str | None, *, is_replica: bool) -> CopyState:
     state = state_of_value(DRBD, disk)
     if is_replica and has_differing_blocks(row):
         return CopyState.DIVERGED
+    if disk in DETACHED and UP_TO_DATE not in (row.disk, row.peer_disk):  # it may hold the last writes
+        return CopyState.UNKNOWN
     if state is CopyState.IN_SYNC and not is_connected(row):  # it cannot know what it has missed
         return CopyState.UNKNOWN
     if state is CopyState.STALE and "Sync" in (unhealthy_state(row) or "") and not is_paused(row):

@@ -21,6 +21,7 @@ class _Lapse(NamedTuple):
     first: Copy
     end_us: int | None
     was_in_sync: bool
+    may_have_ended_earlier: bool = False
 
 
 @per_cluster
@@ -63,7 +64,8 @@ def _lapses(states: Sequence[Copy]) -> Iterator[_Lapse]:
         elif copy.is_disputed:  # one witness was quicker than the other
             continue
         elif lapse and not (copy.state is CopyState.CATCHING_UP and lapse.was_in_sync):
-            yield lapse._replace(end_us=copy.time_us)
+            is_only_seen = copy.time_us == END_OF_TIME or (bool(copy.readings) and copy.since_us is None)
+            yield lapse._replace(end_us=copy.time_us, may_have_ended_earlier=is_only_seen)
             lapse = None
         previous = copy.state
     if lapse:
@@ -109,6 +111,7 @@ def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: 
         begin_us=begin_us if copy.since_us or started_us > copy.time_us else None,
         end_us=end_us and min(end_us, max(data.window_us[1] or 0, begin_us)),
         has_caught_up=end_us == lapse.end_us and end_us not in (None, END_OF_TIME),
+        may_have_ended_earlier=end_us == lapse.end_us and lapse.may_have_ended_earlier,
         spares=_spares(data, resource, begin_us if end_us else END_OF_TIME, (run.node, promotion.node)),
     )
 

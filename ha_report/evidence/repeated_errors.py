@@ -2,16 +2,20 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
+from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import COLLECTION_LAG, QUIET_BEFORE_SERIES, SHORTEST_ERROR_SERIES
 from ha_report.evidence.voice import voice_of_resource
+from ha_report.facts.model import FactKind
+from ha_report.facts.of_runs import runs_of
 from ha_report.history.run_intervals import RunInterval
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import service_messages
 from ha_report.logs.reader.routine import reports_trouble
+from ha_report.times import SECOND
 from ha_report.troubles.model import TimeRange
 
 _MIN_REPEATS = 5
@@ -20,13 +24,14 @@ _MIN_REPEATS = 5
 def repeated_error(data: ClusterData, run: RunInterval) -> Sequence[LogMessage]:
     """Return the repeats of the first such error that gives a reason; empty if there is none."""
     voice, end_us = voice_of_resource(data, run.resource), end_of_logs(data)
+    started_us = _start_of(data, run)
     log_begins: dict[str | None, int] = {}
     by_shape = defaultdict(list)
     for message in service_messages(
-        data, run.node, TimeRange(run.begin_us - QUIET_BEFORE_SERIES, end_us), voice.has_log
+        data, run.node, TimeRange(max(0, started_us - QUIET_BEFORE_SERIES), end_us), voice.has_log
     ):
         if voice.wrote(message):
-            log_begins.setdefault(message.origin, max(message.time_us, run.begin_us))
+            log_begins.setdefault(message.origin, max(message.time_us, started_us))
             by_shape[message.shape].append(message)
     for repeats in by_shape.values():
         first = repeats[0]
@@ -35,12 +40,23 @@ def repeated_error(data: ClusterData, run: RunInterval) -> Sequence[LogMessage]:
     return ()
 
 
+def _start_of(data: ClusterData, run: RunInterval) -> int:
+    """Return when a run began; 0 if the files only find the service running, as its start precedes them."""
+    runs = [each.fact for each in runs_of(data, FactKind.RAN).get(run.resource, ()) if each.fact.node == run.node]
+    return 0 if [fact.how for fact in runs] == ["found"] else run.begin_us
+
+
 def _is_new_and_lasts(repeats: Sequence[LogMessage], begin_us: int, end_us: int) -> bool:
     first_us, last_us = repeats[0].time_us, repeats[-1].time_us
     if len(repeats) < _MIN_REPEATS or last_us - first_us < SHORTEST_ERROR_SERIES:
         return False
     pause_us = 2 * (last_us - first_us) // (len(repeats) - 1)  # too long to lie between two repeats
-    return first_us - begin_us >= max(QUIET_BEFORE_SERIES, pause_us) and end_us - last_us <= pause_us + COLLECTION_LAG
+    is_new = first_us - begin_us >= max(QUIET_BEFORE_SERIES, pause_us)
+    # One long pause between two bursts raises the mean, but is not the pace of the error.
+    seconds = sorted({message.time_us // SECOND for message in repeats})
+    pauses_s = sorted(later - earlier for earlier, later in pairwise(seconds))
+    usual_us = pauses_s[len(pauses_s) // 2] * SECOND
+    return is_new and end_us - last_us <= min(pause_us, 2 * usual_us) + COLLECTION_LAG
 
 
 def _is_error_with_reason(message: LogMessage) -> bool:

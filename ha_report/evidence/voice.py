@@ -21,6 +21,7 @@ from ha_report.troubles.model import Trouble, TroubleKind
 
 _TAG = lazy_compile(r"(?m)^\S.{12,100}? ([^\s\[]+)\[\d+\]: ")
 _LOG_PATH = lazy_compile(r"/var/log/[\w.@+~/-]+")
+_ROTATION = lazy_compile(r"(?:[.-]\d{1,10}){1,4}(?:\.[gx]z)?$")
 _HELPERS = frozenset(("systemd", "sudo", "su", "runuser"))  # they write for any unit
 
 
@@ -75,8 +76,8 @@ class Voice:
         return message.origin is None and any(message.program in tags for tags in others)
 
     def has_log(self, path: str) -> bool:
-        """Say whether the service writes to a log."""
-        return _has_log(self.data, self, path)
+        """Say whether the service writes to a log, or did before it was rotated."""
+        return _has_log(self.data, self, path) or _has_log(self.data, self, _ROTATION.sub("", path))
 
     def is_own_unit(self, unit: str) -> bool:
         """Say whether a unit is the resource's, or is named after its service."""

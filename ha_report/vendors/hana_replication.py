@@ -18,11 +18,13 @@ from ha_report.cluster.model.core import Source, base_name
 from ha_report.copies.agent_tables import HANA, state_of_value
 from ha_report.copies.attributes import AttributeValue, attribute_history, value_at
 from ha_report.copies.model import CopyState, Reading
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_node_up, promoted_nodes
 
 PRIMARY, SECONDARY, STANDALONE = "P", "S", "N"
 _PREFIX = "hana_"
 _STATE_ATTRIBUTES = ("_roles", "_sync_state", "_srr_", "_lss_", "_mns_", "_srHook", "_srPoll_")
+_SYNC_PROPERTY = lazy_compile(r"hana_(?P<sid>\w{3})_(?:glob_(?:sync_state|srHook)|site_sr(?:Hook|Poll)_(?P<site>.+))")
 _RUNS_BY_LANDSCAPE_STATUS = {"1": False, "2": True, "3": True, "4": True}
 
 
@@ -177,6 +179,23 @@ def hana_readings(data: ClusterData, name: str) -> Iterator[Reading]:
                 last[site.node, witness] = state, value
                 set_us, text, source, is_change = value or AttributeValue(time_us, "")
                 yield Reading(time_us, site.node, witness, state, text, source, is_change and set_us == time_us)
+
+
+def readings_without_node(data: ClusterData, database: HanaDatabase) -> Iterator[Reading]:
+    """Yield the last sync states of the sites that have no known node, such as a third one outside the cluster."""
+    sites = sites_at(data, database)
+    for (node, name), values in attribute_history(data, _PREFIX).items():
+        match, value = _SYNC_PROPERTY.fullmatch(name), value_at(values, END_OF_TIME)
+        if node or not (match and value and match["sid"] == database.sid):
+            continue
+        if not any(site.name == match["site"] if match["site"] else site.role == SECONDARY for site in sites):
+            yield Reading(value.time_us, "", name, state_of_value(HANA, value.text), value.text, value.source)
+
+
+def lacks_secondary(sites: Sequence[HanaSite]) -> bool:
+    """Say whether all sites are configured as primaries, and one reports a failed replication.  Either may be newer."""
+    has_failed = any(state_of_value(HANA, _text(site.sync)) is CopyState.STALE for site in sites)
+    return has_failed and len(sites) > 1 and all(site.role == PRIMARY for site in sites)
 
 
 def _copy_state(site: HanaSite, sites: Sequence[HanaSite], value: AttributeValue | None) -> CopyState:

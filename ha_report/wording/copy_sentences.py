@@ -1,7 +1,8 @@
 """Words the state of a copy."""
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.copies.model import Copy, ReplicationGap
+from ha_report.copies.model import Copy, CopyState, ReplicationGap
+from ha_report.copies.states import copy_at
 from ha_report.translation import Phrase
 from ha_report.wording.times import time_formatter
 
@@ -27,9 +28,11 @@ def gap_clause(data: ClusterData, gap: ReplicationGap) -> str:
     words = {"resource": gap.resource, "node": gap.copy.node, "state": witness_words(gap.copy)}
     if gap.copy.is_disputed:
         return Phrase("{resource} on {node} may be out of sync ({state})", **words)
+    if gap.end_us is None and copy_at(data, gap.resource, gap.copy.node).state is CopyState.CATCHING_UP:
+        return Phrase("{resource} on {node} fell out of sync ({state}) and is still catching up", **words)
     if gap.end_us is None:
         return Phrase("{resource} on {node} is out of sync ({state})", **words)
-    if gap.begin_us is None or not gap.has_caught_up:
+    if gap.begin_us is None or gap.may_have_ended_earlier or not gap.has_caught_up:
         return Phrase("{resource} on {node} was out of sync ({state})", **words)
     begin, end = map(time_formatter(data), (gap.begin_us, gap.end_us))
     return Phrase("{resource} on {node} was out of sync ({state}) from {begin} to {end}", begin=begin, end=end, **words)

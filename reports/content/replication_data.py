@@ -31,3 +31,4 @@ class GapEntry(NamedTuple):
     title: str
     sources: tuple[Source, ...]
     proof: tuple[Evidence, ...]  # masking needs the lines that the title quotes
+    may_have_ended_earlier: bool = False  # no line shows its end, only a later status

@@ -8,7 +8,7 @@ from datetime import tzinfo
 from typing import NamedTuple
 
 from ha_report.cluster.time_tolerances import SHORTEST_AVAILABILITY_PERIOD
-from ha_report.history.time_bounds import at
+from ha_report.history.time_bounds import within
 from ha_report.times import TimeWord, local, utc
 from ha_report.translation import Phrase
 from ha_report.wording.times import length_text
@@ -116,8 +116,11 @@ def _cells(entry: IncidentEntry, zone: tzinfo) -> tuple[str, ...]:
 def _gap_cells(gap: GapEntry, zone: tzinfo) -> tuple[str, ...]:
     time = TimeWord(gap.begin_us, dated=True, zone=zone) if gap.begin_us else Phrase("not known")
     length: str = Phrase("not over")
-    if gap.end_us:
-        length = length_text(at(gap.end_us - gap.begin_us)) if gap.begin_us else Phrase("not known")
+    if gap.end_us and gap.begin_us:
+        most_us = gap.end_us - gap.begin_us
+        length = length_text(within(0 if gap.may_have_ended_earlier else most_us, most_us))
+    elif gap.end_us:
+        length = Phrase("not known")
     return time, length, ", ".join(gap.spares) or Phrase("none"), gap.title
 
 

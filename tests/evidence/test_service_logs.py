@@ -6,6 +6,7 @@ from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.engine import findings_of
 from ha_report.evidence.gather import evidence_on
 from ha_report.troubles.from_failures import trouble_of_failure
+from tests.copies.replicated_clusters import cluster, output
 from tests.support.timed_logs import CONTROLLER, failed, line, logs, started
 
 ERROR = "ERROR: cannot write /srv/till: Permission denied"
@@ -20,8 +21,14 @@ def own_log(seconds):
 
 @pytest.mark.parametrize(
     ("seconds", "warns"),
-    [(range(900, 1000, 9), True), (range(500, 600, 9), False), (range(106, 1000, 9), False), (range(990, 999), False)],
-    ids=["new", "over", "usual", "burst"],
+    [
+        (range(900, 1000, 9), True),
+        (range(500, 600, 9), False),
+        (range(106, 1000, 9), False),
+        (range(990, 999), False),
+        ([500, 501, 502, 850, 851, 852], False),
+    ],
+    ids=["new", "over", "usual", "burst", "two past bursts"],
 )
 def test_only_a_new_and_lasting_error_outranks_a_past_failure(tmp_path, seconds, warns):
     end = line(1000, f"{CONTROLLER} Result of monitor operation for shop on node01: ok")
@@ -45,3 +52,22 @@ def test_the_peers_of_a_replicated_service_are_quoted_by_name(tmp_path, parent, 
     with logs(tmp_path, files) as data:
         said = evidence_on(data, trouble_of_failure(data, failures(data)[0])).clues.said
     assert [clue.program.split()[0] for clue in said if "/srv/till" in clue.text] == nodes
+
+
+def test_a_service_that_started_before_the_logs_is_quoted_and_nagios_stays_ok(tmp_path):
+    files = cluster("shop") | {"node01/service_logs.txt": own_log(range(1700, 1800, 9))}
+    text = output(tmp_path, files, "show")
+    assert "but keeps logging: cannot write /srv/till" in text
+    assert "at least 12 times" in text
+    assert output(tmp_path, files, "show", "--format", "nagios").startswith("CLUSTER OK")
+
+
+def test_the_rotated_file_of_a_configured_log_belongs_to_the_service(tmp_path):
+    files = {
+        "node01/cib.txt": ["primitive shop ocf:acme:shop params log=/var/log/front.log"],
+        "node01/syslog": started(900, result="error"),
+        "node01/service_logs.txt": ["==> /var/log/front.log.1.gz", *own_log([901])[1:]],
+    }
+    with logs(tmp_path, files) as data:
+        said = evidence_on(data, trouble_of_failure(data, failures(data)[0])).clues.said
+    assert any("/srv/till" in clue.text for clue in said)

@@ -157,19 +157,3 @@ def are_all_copies_known(statuses: Sequence[DrbdStatus]) -> bool:
         not status.is_disputed and status.peers <= nodes and len(status.connections) == len(statuses) - 1
         for status in statuses
     )
-
-
-def split_off_copy(statuses: Sequence[DrbdStatus]) -> DrbdStatus | None:
-    """Return the Secondary that is cut off from all others, if they are connected and their data is in use or newer."""
-    if not are_all_copies_known(statuses):
-        return None
-    for status in statuses:
-        others = [other for other in statuses if other is not status]
-        if status.own.role != "Secondary" or any(map(is_connected, status.connections)):
-            continue
-        are_together = all(others[0].is_connected_to(other) for other in others[1:])
-        has_good_copy = any(other.own.disk == UP_TO_DATE for other in others)
-        is_in_use = any(other.own.role == "Primary" for other in others)
-        if are_together and has_good_copy and (is_in_use or status.own.disk in ("Outdated", "Inconsistent")):
-            return status
-    return None

@@ -11,10 +11,9 @@ from ha_report.cluster.nodes.drbd_status import (
     DrbdStatus,
     are_all_copies_known,
     drbd_statuses,
-    split_off_copy,
 )
 from ha_report.copies.drbd_health import cluster_resource_of, is_numbered
-from ha_report.copies.states import latest_primary
+from ha_report.copies.drbd_recovery import copy_to_discard
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import storage
 from ha_report.history.last_state import promoted_nodes
@@ -36,7 +35,7 @@ def node_of(status: DrbdStatus) -> str:
 def steps_to_reconnect(data: ClusterData, device: str) -> Iterator[str]:
     """Yield the steps to reconnect the node that has split off, or to find out which one that is."""
     statuses, resource = drbd_statuses(data)[device], cluster_resource_of(data, device)
-    victim = _copy_to_discard(data, device)
+    victim = copy_to_discard(data, device)
     yield Phrase("Do not force a node to become primary. Compare all nodes, and back up the current data:")
     yield show_drbd(device)
     if victim is None and are_all_copies_known(statuses):
@@ -53,15 +52,6 @@ def steps_to_reconnect(data: ClusterData, device: str) -> Iterator[str]:
     else:
         drbd_resource = None if is_numbered(device) else device
         yield from _steps_to_discard(drbd_resource, victim, statuses)
-
-
-def _copy_to_discard(data: ClusterData, device: str) -> DrbdStatus | None:
-    """Return the copy that has split off, unless it took the last writes."""
-    statuses, resource = drbd_statuses(data)[device], cluster_resource_of(data, device)
-    apart = split_off_copy(statuses)
-    if apart is None or resource is None or any(status.own.role == "Primary" for status in statuses):
-        return apart
-    return None if apart.node and apart.node == latest_primary(data, resource.id) else apart
 
 
 def _steps_to_discard(name: str | None, victim: DrbdStatus, statuses: list[DrbdStatus]) -> Iterator[str]:

@@ -15,11 +15,11 @@ from ha_report.cluster.config.lookups import clone_of, parameters_of, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, between, results_of
 from ha_report.cluster.model.core import PROMOTED, OcfRc
 from ha_report.cluster.operations.model import Failure
-from ha_report.copies.drbd_health import is_last_copy
+from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced
 from ha_report.copies.model import CopyState
 from ha_report.copies.states import copies_at, only_current_copy
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.diagnosis.advice.fixed_commands import databases
+from ha_report.diagnosis.advice.fixed_commands import databases, storage
 from ha_report.diagnosis.advice.nodes import watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
 from ha_report.history.last_state import last_promoted_node, promoted_nodes, resource_location
@@ -90,7 +90,14 @@ def repair_file_system(data: ClusterData, resource: str, node: str, device: str)
 
 def force_drbd_primary(data: ClusterData, resource: str, node: str, drbd_resource: str) -> Iterator[str]:
     """Yield the steps to make a node primary, if the files show that no better copy is within reach."""
-    if not is_last_copy(data, resource, node):
+    if has_unseen_disk(data, resource):
+        yield Phrase(
+            "Do not force a promotion yet: a diskless node may have the newest data on a detached disk. Compare the"
+            " generation identifiers of all disks:"
+        )
+        yield storage.DRBD_GENERATIONS.fill(drbd_resource=drbd_resource).on(Phrase("each node"))
+        return
+    if not may_be_forced(data, resource, node):
         yield Phrase("Do not force a promotion while another node may have newer data.")
         return
     name = quote(drbd_resource)

@@ -6,7 +6,7 @@ from ha_report.copies.agent_tables import DRBD, HANA
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.model import CURRENT, ReplicationGap
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.states import copies_at, copy_proof
+from ha_report.copies.states import copies_at, copy_at, copy_proof
 from ha_report.diagnosis.advice.replicas import show_replication
 from ha_report.diagnosis.checks.verdicts import PASSED, Verdicts, Violation, check, failing_if
 from ha_report.wording.copy_sentences import witness_words
@@ -24,13 +24,14 @@ def _check_replicas(data: ClusterData) -> Verdicts:
 
 
 def _violation(data: ClusterData, gap: ReplicationGap) -> Violation:
+    copy = copy_at(data, gap.resource, gap.copy.node)  # it may be catching up by now
     is_refused = replicated_resources(data)[gap.resource].refuses_stale and gap.copy.counts_as_broken
     return Violation(
         "refused" if is_refused else "promotable",
-        [Source(line.file, line.line) for line in copy_proof(data, gap.copy)],
+        [Source(line.file, line.line) for line in copy_proof(data, copy)],
         [show_replication(data, gap)],
         at_most=failing_if(not gap.spares),
         resource=gap.resource,
         node=gap.copy.node,
-        state=witness_words(gap.copy),
+        state=witness_words(copy),
     )

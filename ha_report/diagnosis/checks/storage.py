@@ -15,7 +15,8 @@ from ha_report.cluster.nodes.drbd_status import (
     is_connected,
 )
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
-from ha_report.copies.drbd_health import is_paused
+from ha_report.copies.drbd_health import DETACHED, is_paused, own_disk_state
+from ha_report.copies.model import BROKEN, CopyState
 from ha_report.copies.states import copies_at
 from ha_report.diagnosis.advice import (
     add_colocation,
@@ -130,7 +131,7 @@ def _drbd_violation(data: ClusterData, node: str | None, connection: DrbdConnect
         return Violation("differs", [connection.source], steps, node=node, device=connection.device)
     if is_connected(connection) and connection.disk in ("UpToDate", "Diskless", None):
         return None
-    if connection.disk in ("Inconsistent", "Outdated"):
+    if own_disk_state(connection) in (CopyState.STALE, CopyState.CATCHING_UP) and connection.disk not in DETACHED:
         # DRBD refuses to promote such a copy when it has no peer.  One that is being synchronized will recover.
         is_only_spare = (
             not is_connected(connection)
@@ -241,23 +242,32 @@ def _check_cloned_file_system(data: ClusterData) -> Verdicts:
 @check("hana-in-sync", needs_configuration)
 def _check_hana_replication(data: ClusterData) -> Verdicts:
     for resource in resources_with_agent(data, *_HANA):
-        sid = resource.parameters.get("SID", "").lower()
-        states = _hana_attributes(
-            data, re.compile(rf"hana_{re.escape(sid)}_(?:(?:glob_)?sync_state|glob_srHook|site_sr(?:Hook|Poll)_.+)")
-        )
-        modes = _hana_attributes(data, re.compile(rf"hana_{re.escape(sid)}_(?:(?:glob_)?srmode|site_srMode_.+)"))
-        steps, verify = [sap.HANA_REPLICATION.fill(sid=sid)], [watch_attributes(data)]
-        disputed = [copy for copy in copies_at(data, resource.id) if copy.is_disputed and not copy.counts_as_broken]
-        if disputed:
-            sources, state = [*disputed[0].sources, states.get("SFAIL")], witness_words(disputed[0])
-            yield Violation("disputed", sources, steps, resource=resource.id, node=disputed[0].node, state=state)
-        elif "SFAIL" in states:
-            level = failing_if("SOK" not in states)  # else the hook and the agent disagree, or there is a third site
-            yield Violation("failed", [states["SFAIL"]], steps, at_most=level, verify=verify, resource=resource.id)
-        elif "async" in modes and not {"sync", "syncmem"} & modes.keys():
-            yield Violation("asynchronous", [modes["async"]], steps, resource=resource.id)
-        else:
-            yield PASSED if "SOK" in states else MissingInput("crm_mon.txt")
+        yield _hana_verdict(data, resource.id, resource.parameters.get("SID", "").lower())
+
+
+def _hana_verdict(data: ClusterData, resource: str, sid: str) -> Verdict:
+    from ha_report.vendors import hana_replication as hana  # noqa: PLC0415 - only for HANA
+
+    database, copies = hana.HanaDatabase(sid, resource), copies_at(data, resource)
+    steps, verify = [sap.HANA_REPLICATION.fill(sid=sid)], [watch_attributes(data)]
+    if disputed := next((copy for copy in copies if copy.is_disputed and not copy.counts_as_broken), None):
+        sources, state = [*disputed.sources, _sfail_line(data, sid)], witness_words(disputed)
+        return Violation("disputed", sources, steps, resource=resource, node=disputed.node, state=state)
+    readings = [*(each for copy in copies for each in copy.readings), *hana.readings_without_node(data, database)]
+    broken = [reading.source for reading in readings if reading.state in BROKEN]
+    is_any_in_sync = any(reading.state is CopyState.IN_SYNC for reading in readings)
+    if broken or hana.lacks_secondary(hana.sites_at(data, database)):
+        level = failing_if(not is_any_in_sync)  # else the hook and the agent disagree, or there is a third site
+        source = _sfail_line(data, sid) or next(iter(broken), None)
+        return Violation("failed", [source], steps, at_most=level, verify=verify, resource=resource)
+    modes = _hana_attributes(data, re.compile(rf"hana_{re.escape(sid)}_(?:(?:glob_)?srmode|site_srMode_.+)"))
+    if "async" in modes and not {"sync", "syncmem"} & modes.keys():
+        return Violation("asynchronous", [modes["async"]], steps, resource=resource)
+    return PASSED if is_any_in_sync else MissingInput("crm_mon.txt")
+
+
+def _sfail_line(data: ClusterData, sid: str) -> Source | None:
+    return _hana_attributes(data, re.compile(rf"hana_{re.escape(sid)}_.+")).get("SFAIL")
 
 
 def _hana_attributes(data: ClusterData, names: re.Pattern[str]) -> dict[str, Source | None]:

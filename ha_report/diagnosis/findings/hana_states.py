@@ -10,7 +10,7 @@ from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.cluster.operations.model import Failure
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.model import Copy
-from ha_report.copies.states import copy_at, refused_copies
+from ha_report.copies.states import copies_at, copy_at, refused_copies
 from ha_report.diagnosis.advice import Command, cleanup, sap, watch_attributes
 from ha_report.diagnosis.advice.hana import registration_steps, steps_without_primary
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
@@ -34,6 +34,7 @@ from ha_report.vendors.hana_replication import (
     active_primary,
     hana_databases,
     is_true,
+    lacks_secondary,
     sites_at,
     unregistered_site,
 )
@@ -70,10 +71,13 @@ def _finding_of(data: ClusterData, database: HanaDatabase) -> Finding | None:
     if refused := refused_copies(data, database.name):
         return _no_takeover(data, database.name, refused[0])
     disputed = {gap.copy.node for gap in lasting_gaps(data, database.name) if gap.copy.is_disputed}
-    if behind := [site for site in sites if site.sync and site.sync.text == "SFAIL" and site.node not in disputed]:
+    broken = {copy.node for copy in copies_at(data, database.name) if copy.counts_as_broken} - disputed
+    if behind := [site for site in sites if site.node in broken]:
         are_all_primaries = all(site.role == PRIMARY for site in sites)  # then the agent may refuse to start either
         affected = sites if are_all_primaries else behind
         return _with_failures(data, database, affected, _out_of_sync(data, database, behind))
+    if lacks_secondary(sites):
+        return _with_failures(data, database, sites, _no_secondary(data, database, sites))
     return None
 
 
@@ -186,7 +190,7 @@ def _out_of_sync(data: ClusterData, database: HanaDatabase, sites: Sequence[Hana
         clause=Phrase(
             "HANA's system replication is broken: {nodes} is not in sync ({sync})",
             nodes=listed(site.node for site in sites),
-            sync=copy_label(data, copy) if copy.counts_as_broken else "SFAIL",
+            sync=copy_label(data, copy),
         ),
         node=sites[0].node,
         parts=(*network_parts(data, copy), *_dead_link_parts(data)),
@@ -194,6 +198,25 @@ def _out_of_sync(data: ClusterData, database: HanaDatabase, sites: Sequence[Hana
         fix=(
             Phrase("Ask the primary why. A secondary normally catches up once it runs and can reach the primary:"),
             sap.HANA_REPLICATION.fill(sid=database.sid).on(primary.node if primary else None),
+        ),
+    )
+
+
+def _no_secondary(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Cause:
+    return Cause(
+        kind=CauseKind.STATE,
+        basis=Basis.STATED,
+        confidence=LIKELY,
+        clause=Phrase(
+            "HANA's system replication is broken (SFAIL): {nodes} are each configured as a primary",
+            nodes=listed(site.node for site in sites),
+        ),
+        parts=tuple(_dead_link_parts(data)),
+        evidence=status_line_of(data, "SFAIL"),
+        fix=(
+            Phrase("Check the replication state on each node:"),
+            sap.HANA_STATE.fill(sid=database.sid),
+            Phrase("Register neither site until you know which one the clients have written to."),
         ),
     )
 

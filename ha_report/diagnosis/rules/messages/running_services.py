@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
+from ha_report.copies.gaps import lasting_gaps
 from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.clues import clue_of
@@ -31,6 +32,7 @@ def service_repeats_error(data: ClusterData, findings: Sequence[Finding]) -> Ite
         return
     # The errors of a broken replication belong to the finding on it.
     explained = {finding.resource for finding in findings if finding.claim.lacks_redundancy}
+    explained &= {gap.resource for gap in lasting_gaps(data)}
     for run in all_run_intervals(data):
         if run.end_us is None and run.resource not in explained and (repeats := repeated_error(data, run)):
             yield _finding(data, run, repeats)
@@ -46,7 +48,9 @@ def _finding(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage])
             state=running_clause(data, [run.resource], [run.node]),
             words=clause_of(first.text),
         ),
-        cause=Phrase("The error appears {count} times, and continues to the end of the log.", count=len(repeats)),
+        cause=Phrase(
+            "The error appears at least {count} times, and continues to the end of the log.", count=len(repeats)
+        ),
         node=run.node,  # and no resource, as it explains none of its failures or outages
         time=utc(repeats[0].time_us),
         evidence=(*first.proof, *last.proof),

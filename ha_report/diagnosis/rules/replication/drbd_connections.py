@@ -14,10 +14,11 @@ from ha_report.cluster.nodes.drbd_status import (
     DrbdStatus,
     drbd_statuses,
     is_connected,
-    split_off_copy,
 )
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.operations.folded_failures import failures, sources_of
+from ha_report.copies.drbd_recovery import copy_to_discard, state_of_copy
+from ha_report.copies.model import CopyState
 from ha_report.diagnosis.advice import turn_on_fencing, watch
 from ha_report.diagnosis.advice.drbd import node_of, show_drbd, steps_to_reconnect
 from ha_report.diagnosis.causes.preceding_events import failures_caused_by_disconnection
@@ -69,7 +70,7 @@ def _finding(data: ClusterData, device: str, statuses: list[DrbdStatus]) -> Find
         title=title,
         cause=Phrase("A node that is StandAlone does not reconnect by itself, so the nodes' data differs."),
         parts=tuple(
-            _parts(statuses, reported_not_installed=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed))
+            _parts(data, device, reported_not_installed=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed))
         ),
         resource=name,
         evidence=merge_evidence(
@@ -96,9 +97,9 @@ def _may_status_be_outdated(data: ClusterData, statuses: list[DrbdStatus]) -> bo
     return not all(file in data.gathered for file in files)
 
 
-def _parts(statuses: list[DrbdStatus], *, reported_not_installed: bool) -> Iterator[Part]:
-    apart = split_off_copy(statuses)
-    if apart and apart.own.disk in ("Outdated", "Inconsistent"):
+def _parts(data: ClusterData, device: str, *, reported_not_installed: bool) -> Iterator[Part]:
+    statuses, apart = drbd_statuses(data)[device], copy_to_discard(data, device)
+    if apart and state_of_copy(data, apart) is CopyState.STALE:
         sentence = Phrase(
             "The current data (UpToDate) is on {current}, and older data ({disk}) is on {behind}.",
             current=listed(node_of(status) for status in statuses if status.own.disk == UP_TO_DATE),
