@@ -26,8 +26,6 @@ ROLES = {"Promoted", "Unpromoted", "Stopped", "Started", "->"}
 DIFFERENT = {
     # Its passwords are masked.  The scheduler takes that for a change of the parameters, ha-report does not.
     "remote-connection-shutdown": {"scores", "moves"},
-    # The scheduler leaves rsc4 alone, which has failed.  ha-report recovers it on the same node.
-    "intervals": {"scores"},
     # Neither promotes the instances of app.  The scheduler prints their scores all the same.
     "bundle-interleave-down": {"promotion scores"},
     # A promotion waits for a colocated resource that cannot start.  ha-report only knows that of orders.

@@ -58,9 +58,12 @@ def _impact_statements(data: ClusterData, finding: Finding, causes: Sequence[Fac
     if incident is None or all(fact.kind is FactKind.HELD for fact in causes):  # a state, and no part of an account
         yield from describe_facts(data, (fact for fact in with_effects(data, causes) if fact.lasts), clock)
         return
-    effects = set(ids_of(with_effects(data, causes)))
-    twice = (fact for fact in incident.troubles if fact.kind is FactKind.RAN_TWICE and not fact.lasts)
-    yield from describe_facts(data, (fact for fact in twice if fact.id in effects and fact not in causes), clock)
+    followed = with_effects(data, causes)
+    effects = set(ids_of(followed))
+    twice = (fact for fact in followed if fact.kind is FactKind.RAN_TWICE and not fact.lasts)
+    yield from describe_facts(
+        data, (fact for fact in twice if fact.id not in finding.claim.facts and fact.span[1] >= incident.span[0]), clock
+    )
     resources = {fact.resource for fact in causes if fact.resource}
     for link in consequences_of(data, incident):
         first = fact_with_id(data, link.statement.facts[0])

@@ -42,6 +42,7 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
                 is_outcome = main is not None and service == main.service and outage is outages[-1]
                 yield link if is_outcome else link._replace(brief=None)
     yield from _return_links(data, incident)
+    yield from _boot_links(data, incident)
     yield from _expired_ban_links(data, incident)
 
 
@@ -139,6 +140,19 @@ def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
                 )
         if ended:
             return
+
+
+def _boot_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+    """Yield the last boot of each node that has not found its way back into the cluster."""
+    apart = [fact for fact in incident.troubles if fact.lasts and fact.kind in (FactKind.ABSENT, FactKind.SPLIT)]
+    outside = {node for fact in apart for side in (*fact.sides, [fact.node]) for node in side}
+    outside -= {
+        fact.node for fact in incident.troubles if fact.kind is FactKind.FENCING_NOTIFIED
+    }  # that tells the boot
+    boots = {fact.node: fact for fact in incident.facts if fact.kind is FactKind.BOOTED and fact.node in outside}
+    for boot in boots.values():
+        statement = describe_start(data, [boot], None)
+        yield link_of(LinkRole.RESPONSE, boot.begin, statement, [boot])._replace(label=statement.text)
 
 
 def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:

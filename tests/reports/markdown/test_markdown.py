@@ -153,7 +153,7 @@ def test_no_sentence_stands_twice(name):
         text = render(build_report(data, findings_of(data), version=VERSION))
     marks = re.compile("(on|reads|makes) .*:$")  # of commands
     counts = Counter(part for part in sentences(text) if not marks.match(part))
-    assert len(counts) > 25
+    assert len(counts) > (20 if name == "timeout" else 25)  # that sample has a single finding
     assert [part for part, count in counts.items() if count > 1] == []
 
 

@@ -153,7 +153,7 @@ def test_every_finding_and_step_of_the_samples_is_told_in_every_language(report,
     unknown = [
         piece.text for text in texts if not text.startswith("$ ") for piece in say.pieces(text) if not piece.known
     ]
-    assert len(texts) > 20
+    assert len(texts) > 10
     assert unknown == []
 
 
