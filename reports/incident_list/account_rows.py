@@ -1,5 +1,6 @@
 """An account as the rows that the terminal, the ticket and the postmortem print."""
 
+from collections import Counter
 from collections.abc import Collection, Sequence
 from datetime import tzinfo
 from typing import NamedTuple
@@ -54,13 +55,13 @@ def account_row(link: AccountLink, clock: TimeFormatter) -> AccountRow:
 
 def main_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
     """Shorten an account.  Its outcome stays longest, then the first link of each role, then the second."""
-
-    def weight(index: int) -> tuple[bool, int, int]:
-        link = links[index]
-        earlier = sum(other.role is link.role for other in links[:index])
-        return link.brief is None, earlier, _ROLES_BY_WEIGHT.index(link.role)
-
-    return [links[index] for index in sorted(sorted(range(len(links)), key=weight)[:most])]
+    earlier = Counter[LinkRole]()
+    weights = []
+    for link in links:
+        weights.append((link.brief is None, earlier[link.role], _ROLES_BY_WEIGHT.index(link.role)))
+        earlier[link.role] += 1
+    kept = sorted(range(len(links)), key=weights.__getitem__)[:most]
+    return [links[index] for index in sorted(kept)]
 
 
 def screen_rows(

@@ -3,12 +3,12 @@ r"""Patterns for secrets in keys, requests and service configurations, and the l
 Sources: RFC 7468 (PEM), RFC 3986 3.2.1, RFC 7617, RFC 6750, crypt(5), and the manuals of the services that are named.
 """
 
-from collectors.redaction.patterns.audited_commands import AUDITED_COMMANDS
 from collectors.redaction.patterns.cloud_tokens import TOKENS
 from collectors.redaction.patterns.command_arguments import COMMANDS
 from collectors.redaction.patterns.command_lines import COMMAND_LINES
 from collectors.redaction.patterns.logged_calls import LOGGED_CALLS
 from collectors.redaction.patterns.model import SecretPattern
+from collectors.redaction.patterns.recorded_commands import AUDITED_COMMANDS
 from collectors.redaction.patterns.rejected_lines import REJECTED_LINES
 from collectors.redaction.patterns.resource_arguments import RESOURCE_ARGUMENTS
 from collectors.redaction.patterns.service_logs import SERVICES

@@ -10,11 +10,10 @@ from ha_report.diagnosis.advice import CLEAN_UP, is_command
 from ha_report.diagnosis.causes.cause import CauseKind
 from ha_report.diagnosis.claim_subjects import failures_of_each
 from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
-from ha_report.diagnosis.findings.equal_failures import cause_key
+from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key
 from ha_report.diagnosis.findings.from_failures import cleanup_commands
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.facts.all_facts import fact_with_id
-from ha_report.incidents.all_incidents import are_of_one_incident
 from ha_report.incidents.their_findings import is_asked_for
 from ha_report.results.finding import Aspect, Finding, Part, Topic
 from ha_report.times import microseconds
@@ -66,7 +65,7 @@ def _is_kept_separate(
     Rules already merge a node's identical messages, and the identical failures of one incident.
     """
     if group and failed[number]:
-        return are_of_one_incident(data, failed[group[-1]][0], failed[number][0])
+        return are_investigated_together(data, failed[group[-1]][0], failed[number][0])
     finding = claims[number]
     return finding.claim.topic is Topic.MESSAGE and any(claims[other].node == finding.node for other in group)
 

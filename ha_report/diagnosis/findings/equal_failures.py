@@ -9,7 +9,9 @@ from ha_report.cluster.model.core import Event
 from ha_report.cluster.operations.failed_and_healthy_periods import period_of
 from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent
 from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.operations.repeats import is_repeat
 from ha_report.diagnosis.causes.cause import CauseKind
+from ha_report.incidents.all_incidents import are_of_one_incident
 from ha_report.logs.lines.message_form import without_varying_numbers
 from ha_report.results.finding import Finding
 
@@ -30,6 +32,11 @@ def series_ends_by_failure(data: ClusterData) -> dict[Failure, tuple[Failure, Fa
         for equal in _long_series(same_result, lambda failure: _messages(data, failure))
         for failure in equal[1:-1]
     }
+
+
+def are_investigated_together(data: ClusterData, first: Failure, second: Failure) -> bool:
+    """Say whether two failures share an investigation.  An incident that lasts for days has many attempts at recovery."""
+    return are_of_one_incident(data, first, second) and is_repeat(data, first.operations[-1], second.first)
 
 
 def cause_key(finding: Finding) -> tuple[str | None, ...]:

@@ -19,7 +19,7 @@ from ha_report.diagnosis.advice.resources import CLEAN_UP
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision
 from ha_report.diagnosis.causes.decide import decide, precedence_of
 from ha_report.diagnosis.causes.trigger import trigger_clause, trigger_of, trigger_parts, with_trigger_step
-from ha_report.diagnosis.findings.equal_failures import cause_key, series_ends_by_failure
+from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, series_ends_by_failure
 from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_support
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import open_question_of, title_of_failures
@@ -32,7 +32,6 @@ from ha_report.history.downtime import is_superseded
 from ha_report.history.last_state import resource_location
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
-from ha_report.incidents.all_incidents import are_of_one_incident
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, rank_of
 from ha_report.logs.lines.message_form import is_mentioned
 from ha_report.results.finding import Aspect, Finding, Part, Tested
@@ -58,7 +57,7 @@ def related_failures(
             continue
         operation = "" if whole else failure.operation
         runs = groups.setdefault((failure.resource, operation), [])
-        if runs and are_of_one_incident(data, runs[-1][-1], failure):
+        if runs and are_investigated_together(data, runs[-1][-1], failure):
             runs[-1].append(failure)
         else:
             runs.append([failure])
@@ -163,10 +162,8 @@ def _investigate_failures(
 ) -> Iterator[Finding]:
     offer = conclude(failures)
     draft = _draft(data, failures, draft_for(offer), consequences_of(failures))
-    decisions = [
-        decide(data, from_failures.trouble_of_failure(data, failure), with_support(offer, draft))
-        for failure in failures
-    ]
+    supported = with_support(offer, draft)
+    decisions = [decide(data, from_failures.trouble_of_failure(data, failure), supported) for failure in failures]
     for group in _group_by_cause(decisions):
         members = {decision.trouble.failure for decision in group}
         group_failures = [failure for failure in failures if failure in members]

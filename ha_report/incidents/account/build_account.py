@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_RESULT_SPREAD
 from ha_report.facts.all_facts import fact_with_id
@@ -40,12 +40,12 @@ def account_of(
     """Return the account of an incident, given its findings.  That of planned work has no fault."""
     if incident.is_planned:
         opening = list(trigger_links(data, incident, None)) or [stop_link(data, incident, LinkRole.RESPONSE)]
-        links = *opening, *consequences_of(data, incident)
+        links = *opening, *_consequences(data, incident)
         return IncidentAccount(tuple(map(ExplainedLink, links)))
     fault, *troubles = trouble_links(data, incident, findings)
     triggers = sorted(_untold(trigger_links(data, incident, fault.finding), []), key=_position)
     repairs = list(_untold(repair_links(data, incident, course), triggers))
-    consequences = [link for link in consequences_of(data, incident) if not _is_told(link, fault.link, repairs)]
+    consequences = [link for link in _consequences(data, incident) if not _is_told(link, fault.link, repairs)]
     consequences = [link for link in consequences if not _precedes(link, fault.link)]
     obstacles = list(_obstacle_links(data, incident, course, [fault, *troubles]))
     if obstacles and incident.lasts:  # these also say who put a node in standby
@@ -58,23 +58,13 @@ def account_of(
     return IncidentAccount((*map(ExplainedLink, triggers), fault, *later))
 
 
-def consequences_of(data: ClusterData, incident: Incident) -> list[AccountLink]:
-    """Return the part of an account that needs no finding: what the cluster did, and what holds at the end."""
-    if incident.number is None:
-        return _consequences(data, incident)
-    known, key = _known_consequences(data), incident.facts[0].id  # an incident is too large to be hashed
-    if key not in known:
-        known[key] = _consequences(data, incident)
-    return known[key]
-
-
-@per_cluster
-def _known_consequences(_data: ClusterData) -> dict[str, list[AccountLink]]:
-    return {}
+def ordered_responses(data: ClusterData, incident: Incident) -> list[AccountLink]:
+    """Return what the cluster did, in order of time.  This part of an account needs no finding."""
+    return sorted(response_links(data, incident), key=_position)
 
 
 def _consequences(data: ClusterData, incident: Incident) -> list[AccountLink]:
-    return [*sorted(response_links(data, incident), key=_position), *lasting_links(data, incident)]
+    return [*ordered_responses(data, incident), *lasting_links(data, incident)]
 
 
 def _position(link: AccountLink) -> tuple[int, int]:

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from itertools import islice, takewhile
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, SETTLED
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset
@@ -72,16 +72,16 @@ def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Find
 
 def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> bool:
     """Say whether a finding of an incident is about its beginning, and not about what came of that."""
-    onset = onset_of(incident)
+    onset, signs, troubles = _indexed_troubles(data, incident.number)
     if not onset or onset[0].time_us is None or onset[0].how == Onset.UNKNOWN.value:  # nothing shows what came first
         return True
     claimed = set(finding.claim.facts)
-    troubles = _troubles_by_id(data, incident.number) if incident.number else {}
     explained = [troubles[fact_id] for fact_id in claimed if fact_id in troubles]
+    named = [fact for fact in explained if fact.id in signs]
     is_after_fencing = any(fact.kind is FactKind.FENCING_NOTIFIED and fact is not onset[0] for fact in explained)
-    if is_after_fencing or not any(can_explain(finding, fact) for fact in onset):
+    if is_after_fencing or not any(can_explain(finding, fact) for fact in (onset[0], onset[-1], *named)):
         return False
-    if any(fact.id in claimed for fact in onset):
+    if named:
         return True
     if finding.resource and onset[0].resource is None and finding.claim.topic is Topic.FAULT:
         return False
@@ -90,9 +90,14 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
     return finding.time is None or microseconds(finding.time) <= order_of(onset[-1]) + SETTLED
 
 
-@per_cluster
-def _troubles_by_id(data: ClusterData, number: int) -> dict[str, Fact]:
-    return {fact.id: fact for fact in incidents_of(data)[number - 1].troubles}
+@per_window
+def _indexed_troubles(data: ClusterData, number: int | None) -> tuple[list[Fact], set[str], dict[str, Fact]]:
+    """Return an incident's onset, the ids of that, and all its troubles by id.  Planned work has none."""
+    if number is None:
+        return [], set(), {}
+    incident = incidents_of(data)[number - 1]
+    onset = onset_of(incident)
+    return onset, {fact.id for fact in onset}, {fact.id: fact for fact in incident.troubles}
 
 
 def can_explain(finding: Finding, trouble: Fact) -> bool:

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, states_of
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import UNPROMOTED
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of_resource
@@ -28,7 +29,7 @@ _OBSTACLES = (*_HOLDS, FactKind.MAINTENANCE, FactKind.NO_QUORUM, FactKind.FENCIN
 
 def lasting_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     """Yield what holds at the end, outages first.  A ban is an obstacle while a service is down, and else aftermath."""
-    present = _present_facts(data, incident)
+    present = present_facts(data, incident)
     is_down = any(fact.kind in OUTAGES for fact in present)
     statements = {each.text: each for each in describe_facts(data, present, time_formatter(data))}
     for statement in statements.values():
@@ -43,7 +44,8 @@ def lasting_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
         yield link_of(role, Bounds(), statement, facts)._replace(holds=role is not LinkRole.RESPONSE, states_time=True)
 
 
-def _present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
+def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
+    """Return the facts of the links that hold at the end."""
     failed = dict.fromkeys(fact.resource for fact in incident.troubles if fact.resource)
     holds = (hold for fact in incident.facts for hold in facts_following(data, fact, *_HOLDS))
     present = [
@@ -51,8 +53,9 @@ def _present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
         for fact in (*incident.facts, *holds)
         if fact.lasts and (fact.resource is None or fact.resource in failed or is_user_service(data, fact.resource))
     ]
+    ended = grouped((fact for fact in incident.facts if fact.kind in OUTAGES and fact.end), lambda fact: fact.resource)
     for name in failed:
-        present += _final_state(data, incident, name)
+        present += _final_state(data, incident, name, ended.get(name, ()))
     if any(fact.kind is FactKind.DOWN for fact in present):
         failed_on = {fact.node for fact in incident.troubles if fact.detail == "start"}
         present += [fact for fact in _unavailable_nodes(data) if fact.node not in failed_on]
@@ -80,9 +83,8 @@ def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
     return fact._replace(others=tuple(nodes))
 
 
-def _final_state(data: ClusterData, incident: Incident, resource: str) -> Iterator[Fact]:
+def _final_state(data: ClusterData, incident: Incident, resource: str, outages: Collection[Fact]) -> Iterator[Fact]:
     """Yield what keeps the cluster from acting on a resource, and where it runs unless a response says so."""
-    outages = [fact for fact in incident.facts if fact.resource == resource and fact.kind in OUTAGES and fact.end]
     arrivals = {fact.end for fact in outages}
     lasting = _ongoing_facts(data, resource)
     if arrivals or incident.number != len(incidents_of(data)):  # where it went after that is another story

@@ -77,7 +77,7 @@ def test_a_start_that_was_repaired_gets_no_steps_of_the_repair():
     [step] = web.remedy
     assert step == (
         "web has since started on node02. Plan a test on node01, where the logs show the same:"
-        " oncall ran sudo sed ... /etc/nginx/nginx.conf."
+        " oncall edited /etc/nginx/nginx.conf."
     )
 
 
