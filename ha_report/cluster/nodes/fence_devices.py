@@ -50,6 +50,7 @@ BMC_AGENTS = (
 )  # fmt: skip
 
 
+@per_cluster
 def fence_devices(data: ClusterData) -> list[str]:
     """Return the fence devices that the configuration or the status lists."""
     rows: list[ConfiguredResource | ResourceState] = [*configured_resources(data), *data.resources]
