@@ -7,7 +7,7 @@ from ha_report.cluster.model.core import FailedOperation, base_name
 from ha_report.content.node_cards import node_names
 from ha_report.content.summary.headline import verdict_of
 from ha_report.content.summary.healthy_headline import has_logs
-from ha_report.content.summary.remaining_risks import other_causes, remaining_risk_lines
+from ha_report.content.summary.remaining_risks import other_causes, remaining_risk_lines, resources_without_replica
 from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.content.summary.told_incident import incident_verdict, told_incident, with_fault
 from ha_report.history.last_state import is_down_now, resource_location
@@ -94,9 +94,14 @@ def state_lines_for(
         is_sure=not runs_where_it_failed(data, verdict),
         has_logs=has_logs(data),
         told=told,
-        has_reminder=verdict.reminder is not None,
+        has_reminder=verdict.reminder is not None or (verdict.is_healthy and _has_risk(data, state)),
     )
     return *answer, *(StateLine("source", None, caveat) for caveat in data.caveats)
+
+
+def _has_risk(data: ClusterData, state: ServiceState) -> bool:
+    """Say whether no replica could take over, which leaves something to do even in a healthy cluster."""
+    return state.has_status and bool(resources_without_replica(data))
 
 
 def _failing_daemons(findings: Sequence[Finding]) -> tuple[FailingDaemon, ...]:

@@ -50,6 +50,11 @@ def other_causes(findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding
     return tuple(causes[:MAX_OTHER_CAUSES])
 
 
+def resources_without_replica(data: ClusterData) -> list[str]:
+    """Return the promoted resources that have no instance to take over."""
+    return [name for name in _promoted_resources(data) if _lacks_replica(data, name)]
+
+
 def _promoted_resources(data: ClusterData) -> list[str]:
     return sorted({base_name(row.id) for row in data.resources if row.role in PROMOTED and not row.failed})
 
@@ -88,7 +93,7 @@ def _fencing_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[Stat
 
 
 def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
-    names = [name for name in _promoted_resources(data) if _lacks_replica(data, name)]
+    names = resources_without_replica(data)
     gaps = lasting_gaps(data)
     if has_hana(data):
         from ha_report.content.summary.hana_takeover import takeover_lines  # noqa: PLC0415 - only for HANA

@@ -108,6 +108,9 @@ def _summary_sentence(batch: _Batch) -> Phrase:
         what = Phrase("{user|Someone} changed the packages {names} on {node}", **arguments)
     elif batch.kind == FILE:
         what = Phrase("The files {names} were changed on {node}", **arguments)
+        last_us = batch.changes[-1].time_us
+        if last_us - first.time_us > SECOND:
+            what = Phrase("{change}, the last of them at {time}", change=what, time=format_date_time(last_us))
     else:
         what = Phrase("{user|Someone} changed the configuration of {names}", **arguments)
     return what

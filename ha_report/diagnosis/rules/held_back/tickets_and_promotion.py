@@ -155,12 +155,7 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
         colocations = [constraint for constraint in constraints(data, "colocation") if clone_id in constraint.resources]
         title = despite_running(data, unpromoted_clause(data, name, _clone_label(clone_id, name)), name)
         stopped_suffix = Phrase("; {state}", state=stopped_clause(data, unrelated, listed(unrelated)))
-        cause = Phrase(
-            "The cluster promotes an instance only on a node where it has a promotion score. The"
-            " agent sets this score (master-{resource}) once the instance can be promoted. A location constraint"
-            " can also set it.",
-            resource=name,
-        )
+        cause, remedy = _cause_and_remedy(data, name, instances)
         title += _dependents_suffix(dependents)
         if unrelated:
             title += stopped_suffix
@@ -173,14 +168,31 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
             resource=name,
             claim=Claim(resources=(name, *dependents)),
             evidence=quotes(data, [constraint.source for constraint in (*bans, clone, *colocations) if constraint]),
-            remedy=(
-                Phrase("Check the promotion scores. If there are none, the agent's log shows why:"),
-                show_scores(data),
-                watch_attributes(data),
-            ),
+            remedy=remedy,
             verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
         )
         yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+
+
+def _cause_and_remedy(data: ClusterData, name: str, instances: list[ResourceState]) -> tuple[Phrase, tuple[str, ...]]:
+    """Return why no instance is promoted, and what to check.  Scores do not matter while an operation is under way."""
+    promoting = [instance.node for instance in instances if instance.node and instance.role == "Promoting"]
+    starting = [instance.node for instance in instances if instance.node and instance.role == "Starting"]
+    if promoting or starting:
+        words = {"resource": name, "nodes": listed(sorted(promoting or starting))}
+        if promoting:
+            cause = Phrase("The promotion of {resource} was still under way on {nodes}.", **words)
+        else:
+            cause = Phrase("The start of {resource} was still under way on {nodes}.", **words)
+        return cause, (Phrase("If it does not finish, read what {resource} and its agent logged on {nodes}.", **words),)
+    cause = Phrase(
+        "The cluster promotes an instance only on a node where it has a promotion score. The"
+        " agent sets this score (master-{resource}) once the instance can be promoted. A location constraint"
+        " can also set it.",
+        resource=name,
+    )
+    check = Phrase("Check the promotion scores. If there are none, the agent's log shows why:")
+    return cause, (check, show_scores(data), watch_attributes(data))
 
 
 def _is_colocated_with_stopped(data: ClusterData, names: set[str], failed: set[str]) -> bool:
