@@ -30,7 +30,7 @@ _HEADING = lazy_compile(r"[A-Z][A-Za-z /-]+:")
 _LISTING = lazy_compile(
     r"(?P<all>^Full [Ll]ist)|(?P<part>^No (?:active )?resources|ontainer(?: bundle)?(?: set)?: |\):\s*Active\b)"
 )
-_RESOURCE_WORDS = lazy_compile(r"\b(?:ocf|lsb|stonith|systemd)::?\w|Started|Stopped|FAILED")
+_RESOURCE_WORDS = lazy_compile(r"\b(?:ocf|lsb|stonith|systemd)::?\w|(?<!=)(?:Started|Stopped)|FAILED")
 
 
 def _is_other_text(line: StatusLine) -> bool:

@@ -43,7 +43,13 @@ def is_about_files(report, part):
     lacks_names = (report.state.hidden and part.kind == "doubtful") or (
         not report.state.resources and part.kind == "good"
     )
-    return part.kind == "source" or lacks_names or part.full_text in (NOTHING_FAILED, NO_FAILURE_LISTED, UNKNOWN_STATE)
+    is_about_lines = part.label in (UNKNOWN_STATE, "Still reporting errors")  # lines that are unreadable, or repeat
+    return (
+        part.kind == "source"
+        or is_about_lines
+        or lacks_names
+        or part.full_text in (NOTHING_FAILED, NO_FAILURE_LISTED, UNKNOWN_STATE)
+    )
 
 
 def without_facts(report):

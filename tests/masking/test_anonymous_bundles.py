@@ -59,6 +59,7 @@ def remaining(names, folder):
 
 def conclusions(findings, pseudonyms):
     def renamed(name):
+        name = name and re.sub(r"\d+(?:\.\d+){3}", lambda address: pseudonyms.get(address[0], address[0]), name)
         return name and re.sub(
             r"[A-Za-z0-9]+", lambda word: pseudonyms.get(word[0], word[0]), pseudonyms.get(name, name)
         )
@@ -79,7 +80,10 @@ def check_anonymised_copy(bundle, findings, scratch):
     assert names
     assert set(remaining(names, copy)) == set()
     (copy / RECORD).unlink()
-    found, expected = conclusions(diagnosed(copy), {}), conclusions(findings, tables["hosts"] | tables["users"])
+    found, expected = (
+        conclusions(diagnosed(copy), {}),
+        conclusions(findings, tables["hosts"] | tables["users"] | tables["addresses"]),
+    )
     if bundle.parts[-3] in LESS_CERTAIN:
         found, expected = ([row[:2] + row[4:] for row in rows] for rows in (found, expected))
     assert found == expected
