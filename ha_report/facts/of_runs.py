@@ -244,6 +244,16 @@ def _recorded_time(data: ClusterData, period: ResourcePeriod) -> Bounds | None:
     return recorded and within(recorded.earliest_us, last_of(recorded.latest_us, period.begin_us))
 
 
+def last_healthy_us(data: ClusterData, failure: Fact) -> int | None:
+    """Return until when the instance whose monitor failed had certainly run."""
+    periods = history_of(data).periods.get(failure.resource or "", {}).get(failure.node or "", [])
+    index = bisect_left(periods, failure.span[0], key=lambda period: period.begin_us or 0)
+    if index == len(periods) or periods[index].operation != "monitor":
+        return None
+    last = periods[index - 1] if index else periods[index]._replace(begin_us=None, confirmed_us=None)
+    return _last_known_running_us(data, last, periods[index])
+
+
 def _last_good_monitor_us(data: ClusterData, last: ResourcePeriod, failed: TimedResourcePeriod) -> int | None:
     """Return when the monitor before a failed one ran.  Only the first success of a recurring monitor is logged."""
     time_us = failed.begin_us

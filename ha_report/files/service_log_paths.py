@@ -22,7 +22,12 @@ SERVICE_LOG_PATHS = (
     ),
     ServiceLogPaths(
         ("pgsql", "pgsqlms", "postgresql*"),
-        ("/var/log/postgresql/*.log", "/var/lib/pgsql/data/log/*.log", "/var/lib/pgsql/data/pg_log/*.log"),
+        (
+            "/var/log/postgresql/*.log",
+            "/var/lib/pgsql/data/log/*.log",
+            "/var/lib/pgsql/data/pg_log/*.log",
+            "/var/log/pg_log/*.log",
+        ),
         r"(?:postgresql|pgsql)/|/pg_log/|postgresql-[^/]*\.log",
     ),
     ServiceLogPaths(

@@ -3,12 +3,14 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import multi_node_resources, resource_of
+from ha_report.cluster.config.lookups import multi_node_resources, parents_of, resource_of
 from ha_report.cluster.event_lookups import between, events_about
-from ha_report.facts.all_facts import fact_with_id, facts_of
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
 from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_runs import last_healthy_us
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.history.model import PeriodCause
 from ha_report.history.periods import history_of
@@ -92,6 +94,8 @@ def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whol
     if whole.begin.earliest_us is None and whole.node is None and whole.follows:
         whole = whole._replace(begin=Bounds(_created_us(data, whole), whole.begin.latest_us))
     counted = [since_failed_check(data, fact) for fact in facts]
+    if dead_since := _local_instance_failure(data, facts):
+        counted[0], whole = counted[0]._replace(begin=dead_since), whole._replace(begin=dead_since)
     begin = within(
         whole.begin.earliest_us, first_of(whole.begin.latest_us, *(fact.begin.latest_us for fact in counted))
     )
@@ -102,6 +106,29 @@ def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whol
     return ServiceOutage(
         service=service, facts=tuple(facts), begin=begin, end=whole.end, length=length, elapsed=elapsed
     )
+
+
+def _local_instance_failure(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
+    """Return when the instance behind an address failed, in a clone with several promoted instances.
+
+    The clone itself has no outage then, but clients reach nothing until the address has moved.
+    """
+    first = facts[0]
+    service, stop_us = service_of(data, str(first.resource)), first.begin.earliest_us
+    if service is None or stop_us is None or first.kind is not FactKind.DOWN or first.how in INTENDED_DOWNTIME:
+        return None
+    down = {fact.resource for fact in facts}
+    clones = [name for name in service.resources if name not in down and _promotes_several(data, name)]
+    for failure in facts_during(data, (stop_us - SETTLED, stop_us), FactKind.FAILED) if clones else ():
+        is_local = failure.resource in clones and failure.node == first.node
+        if is_local and failure.detail == "monitor" and stop_us - SETTLED <= order_of(failure) <= stop_us:
+            return within(last_healthy_us(data, failure), order_of(failure))
+    return None
+
+
+def _promotes_several(data: ClusterData, name: str) -> bool:
+    limits = (parent.meta.get("promoted-max", parent.meta.get("master-max")) for parent in parents_of(data, name))
+    return any(limit not in (None, "0", "1") for limit in limits)
 
 
 def _created_us(data: ClusterData, outage: Fact) -> int | None:

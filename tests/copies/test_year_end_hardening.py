@@ -11,6 +11,7 @@ from tests.support.paths import ROOT
     ("case", "true", "false"),
     [
         ("g-rsync", "a failed Galera state transfer", "mysqld.log, gives the reason"),
+        ("g-rsync", "s around 13:37:45", "for at most 2 s"),
         ("p-hba", "the last of them at 2026-12-29 13:32:", "were changed on node01 13:"),
         ("r-acl", "first export that password as REDISCLI_AUTH", "as the agent does"),
         ("p-expired", "No replica to take over", "nothing to do"),

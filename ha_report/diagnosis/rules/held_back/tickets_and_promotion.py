@@ -155,6 +155,7 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
         colocations = [constraint for constraint in constraints(data, "colocation") if clone_id in constraint.resources]
         title = despite_running(data, unpromoted_clause(data, name, _clone_label(clone_id, name)), name)
         stopped_suffix = Phrase("; {state}", state=stopped_clause(data, unrelated, listed(unrelated)))
+        is_promoting = any(instance.role == "Promoting" for instance in instances)
         cause, remedy = _cause_and_remedy(data, name, instances)
         title += _dependents_suffix(dependents)
         if unrelated:
@@ -162,7 +163,7 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
         offer = state_cause(
             confidence=LIKELY,
             headline=title,
-            details=cause + _promotion_ban_sentence(bans) + _newer_data_sentence(offline),
+            details=cause + _promotion_ban_sentence(bans) + _newer_data_sentence([] if is_promoting else offline),
         )
         draft = Finding(
             resource=name,
