@@ -137,7 +137,7 @@ def _fencing_reasons(data: ClusterData, incident: Incident, stretch: PhaseStretc
         if not stretch.begin_us <= order_of(fact) <= stretch.end_us:
             continue
         if fact.kind is FactKind.FENCING_FAILED:
-            yield describe_start(data, [fact], None)
+            yield describe_start([fact], None)
         elif fact.kind is FactKind.FENCED:
             yield from (delay_statement(delays[node], fact) for node in fact.others if node in delays)
             for line in logged_about(data, fact.node, stretch.begin_us, stretch.end_us, "fencing-by-watchdog")[:1]:
@@ -195,7 +195,7 @@ def _ending(
     wait, clock = max(waits, key=lambda stretch: stretch.end_us), time_formatter(data)
     if wait.kind is PhaseKind.FENCING:
         confirmed = [fact for fact in incident.troubles if fact.kind is FactKind.FENCING_CONFIRMED]
-        return describe_start(data, confirmed[-1:], clock) if confirmed else None
+        return describe_start(confirmed[-1:], clock) if confirmed else None
     if _failed_to_start_after(incident, outage, wait.end_us):
         return None
     obstacles = obstacles_during(data, outage, (wait.begin_us, wait.end_us))
@@ -203,12 +203,12 @@ def _ending(
     if lifted and lifted.follows is None:
         change = change_at(data, lifted.span[1])
         if change:
-            return describe_start(data, [change], clock)
+            return describe_start([change], clock)
         return describe_end([lifted], clock)
     span = max(wait.begin_us, wait.end_us - NAMED_COMMAND_CHANGES_CIB), wait.end_us + ROUNDING
     actions = [*facts_during(data, span, FactKind.CLEANED_UP), *facts_during(data, span, FactKind.CHANGED)]
     if repairs := [fact for fact in actions if _may_release(data, fact, outage.service)]:
-        return describe_start(data, repairs[-1:], clock)
+        return describe_start(repairs[-1:], clock)
     return describe_end([lifted], clock) if lifted else None
 
 

@@ -79,9 +79,9 @@ def _obstacle_statement(data: ClusterData, fact: Fact) -> Statement:
     if fact.kind is FactKind.BANNED and fact.how == "failures":
         return statement_of(_failure_ban_text(data, fact), [fact])
     if fact.follows is None and (change := change_at(data, fact.time_us)):
-        made = describe_start(data, [change], time_formatter(data))
+        made = describe_start([change], time_formatter(data))
     else:
-        made = describe_start(data, [fact], time_formatter(data))
+        made = describe_start([fact], time_formatter(data))
     if fact.detail and fact.detail.startswith("cli-ban-"):
         return made._replace(
             text=Phrase("{what}; a manual move or ban stays in force until it is cleared", what=made.text)
@@ -119,7 +119,7 @@ def _reasons_of_scheduler(data: ClusterData, outage: ServiceOutage, span: _Span)
         yield Statement(_as_of_then(reason.text, outage), (parts[0].id,), sources)
         changes = [fact for change, fact in change_facts(data).items() if change.subject == reason.element]
         if earlier := [fact for fact in changes if order_of(fact) <= time_us]:
-            yield describe_start(data, earlier[-1:], time_formatter(data))
+            yield describe_start(earlier[-1:], time_formatter(data))
 
 
 def _reasons_in_logs(data: ClusterData, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
@@ -134,7 +134,7 @@ def _reasons_in_logs(data: ClusterData, outage: ServiceOutage, span: _Span) -> I
     if lines and lines[-1].text.endswith("Complete") and "Incomplete=0," in lines[-1].text:
         text = Phrase("The scheduler left {resource} stopped after a change", resource=first.resource)
         yield Statement(text, (first.id,), distinct_sources(lines[-1]))
-        yield describe_start(data, [request], time_formatter(data))
+        yield describe_start([request], time_formatter(data))
 
 
 def _as_of_then(reason: str, outage: ServiceOutage) -> Phrase:

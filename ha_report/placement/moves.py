@@ -164,7 +164,7 @@ def _preceding_event(data: ClusterData, names: set[str], node: str | None, time_
     ]
     if not facts:
         return None
-    statement, reason = describe_start(data, facts[-1:], None), common_reason(data, facts[-1:])
+    statement, reason = describe_start(facts[-1:], None), common_reason(data, facts[-1:])
     if reason:
         return statement._replace(text=Phrase("{what} ({why})", what=statement.text, why=reason))
     return statement

@@ -81,7 +81,7 @@ def _sentence_of(fact: Fact) -> Phrase:
     return _start_text([fact], TimeWord)
 
 
-def describe_start(data: ClusterData, facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement:  # noqa: ARG001
+def describe_start(facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement:
     """Describe in the past tense how similar facts began; without a `clock`, omit the time."""
     return statement_of(_start_text(facts, clock), facts)
 
@@ -130,15 +130,13 @@ def describe_recurrence(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) 
     )
 
 
-def describe_facts(data: ClusterData, facts: Iterable[Fact], clock: TimeFormatter | None = TimeWord) -> list[Statement]:
+def describe_facts(facts: Iterable[Fact], clock: TimeFormatter | None = TimeWord) -> list[Statement]:
     """Return a statement for each set of similar facts: in the present tense if they hold at the end, else in the past."""
     compared = (
         _without_begin(fact) if fact.lasts and (clock is None or fact.kind in _KINDS_WITHOUT_SINCE) else fact
         for fact in facts
     )
-    return [
-        describe_state(similar, clock) or describe_start(data, similar, clock) for similar in group_similar(compared)
-    ]
+    return [describe_state(similar, clock) or describe_start(similar, clock) for similar in group_similar(compared)]
 
 
 def _without_begin(fact: Fact) -> Fact:

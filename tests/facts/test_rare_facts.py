@@ -53,5 +53,5 @@ def test_a_fact_has_its_sentence(read, expected):
     kind, files = CASES[expected]
     data = read(files=files)
     facts = facts_of(data, kind)
-    statements = describe_start(data, facts, None), describe_state(facts, None), describe_end(facts, None)
+    statements = describe_start(facts, None), describe_state(facts, None), describe_end(facts, None)
     assert expected in [statement.text for statement in statements if statement]

@@ -76,7 +76,7 @@ def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
         if fact.kind in OUTAGES and fact.resource not in down and is_user_service(scope.data, str(fact.resource))
     }
     unintended = (fact for fact in possible_outages.values() if fact.how not in INTENDED_DOWNTIME)
-    yield from describe_facts(scope.data, unintended, time_formatter(scope.data))
+    yield from describe_facts(unintended, time_formatter(scope.data))
 
 
 def _planned_stop_statement(scope: PostmortemScope, whole: ServiceOutage, unplanned: ServiceOutage) -> Statement:

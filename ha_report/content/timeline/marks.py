@@ -77,7 +77,7 @@ def _failed_runs(data: ClusterData) -> Iterator[tuple[FailedOperation, Statement
     """Yield each failed run of an operation, with the statement of its fact as if that had happened once."""
     for failure, fact in failed_facts(data).items():
         if failure.has_result:
-            statement = describe_start(data, [fact._replace(occurrences=1)], None)
+            statement = describe_start([fact._replace(occurrences=1)], None)
             yield from ((failed, statement) for failed in failure.operations)
 
 
@@ -114,7 +114,7 @@ def cleanup_marks(data: ClusterData) -> dict[str, list[Mark]]:
     marks: dict[str, list[Mark]] = defaultdict(list)
     for time_us, fact, evidence in _facts_with_evidence(data, FactKind.CLEANED_UP):
         if fact.resource:
-            marks[fact.resource].append(_fact_mark(data, time_us, fact, "cleaned", evidence))
+            marks[fact.resource].append(_fact_mark(time_us, fact, "cleaned", evidence))
     return marks
 
 
@@ -123,7 +123,7 @@ def node_marks(data: ClusterData) -> dict[str, list[Mark]]:
     marks: dict[str, list[Mark]] = defaultdict(list)
     for time_us, fact, evidence in _facts_with_evidence(data, *_MARK_KINDS):
         if fact.node and fact.how not in _ONSETS_WITHOUT_LOSS:
-            marks[fact.node].append(_fact_mark(data, time_us, fact, _MARK_KINDS[fact.kind], evidence))
+            marks[fact.node].append(_fact_mark(time_us, fact, _MARK_KINDS[fact.kind], evidence))
     for time_us, fact, evidence in _facts_with_evidence(data, FactKind.NO_QUORUM):
         for node in fact.others:
             marks[node] += _quorum_marks(data, time_us, fact, evidence)
@@ -131,7 +131,7 @@ def node_marks(data: ClusterData) -> dict[str, list[Mark]]:
 
 
 def _quorum_marks(data: ClusterData, time_us: int, loss: Fact, evidence: tuple[Evidence, ...]) -> Iterator[Mark]:
-    yield _fact_mark(data, time_us, loss, "quorum-lost", evidence[:1])
+    yield _fact_mark(time_us, loss, "quorum-lost", evidence[:1])
     if loss.end and loss.end.latest_us and is_recovery(data, loss) and (end := describe_end([loss], None)):
         yield Mark(instant(loss.end.latest_us), "quorum", (("sentence", end.text),), evidence[1:], facts=end.facts)
 
@@ -146,8 +146,8 @@ def _facts_with_evidence(data: ClusterData, *kinds: FactKind) -> Iterator[tuple[
         yield time_us, fact, tuple(_evidence_at(source, events) for source in fact.sources[:MAX_EVIDENCE])
 
 
-def _fact_mark(data: ClusterData, time_us: int, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
-    words = ("node", fact.node or ""), ("sentence", describe_start(data, [fact], None).text)
+def _fact_mark(time_us: int, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
+    words = ("node", fact.node or ""), ("sentence", describe_start([fact], None).text)
     return Mark(instant(time_us), kind, words, evidence, facts=(fact.id,))
 
 

@@ -154,7 +154,7 @@ def _with_monitor(data: ClusterData, start: Finding, monitor: Finding | None) ->
     if monitor is None or monitor.time is None or not monitor.claim.facts:
         return start
     failed = fact_with_id(data, monitor.claim.facts[0])
-    sentence = Phrase("{failure}, for the same reason.", failure=describe_start(data, [failed]).text)
+    sentence = Phrase("{failure}, for the same reason.", failure=describe_start([failed]).text)
     part = Part(Aspect.IMPACT, sentence, monitor.evidence, facts=(failed.id,))
     incidents = tuple(sorted({*monitor.claim.incidents, *start.claim.incidents}))
     claim = start.claim._replace(trouble_id=monitor.claim.trouble_id, incidents=incidents)

@@ -16,17 +16,17 @@ _MAX_TITLE_LENGTH_WITH_TIME = (
 )
 
 
-def headline(data: ClusterData, fact: Fact, cause: str | None = None) -> Phrase:
+def headline(fact: Fact, cause: str | None = None) -> Phrase:
     """Return a title that states a fact and its cause. The time is omitted if the title would be too long."""
-    title = with_reason(describe_start(data, [fact]).text, cause)
+    title = with_reason(describe_start([fact]).text, cause)
     if len(title) <= _MAX_TITLE_LENGTH_WITH_TIME:
         return title
-    return with_reason(describe_start(data, [fact], None).text, cause)
+    return with_reason(describe_start([fact], None).text, cause)
 
 
-def state_headline(data: ClusterData, facts: Sequence[Fact], why: str | None = None) -> Phrase:
+def state_headline(facts: Sequence[Fact], why: str | None = None) -> Phrase:
     """Return a title without a time for similar facts: in the present tense if they still hold, else in the past."""
-    return with_reason((describe_state(facts, None) or describe_start(data, facts, None)).text, why)
+    return with_reason((describe_state(facts, None) or describe_start(facts, None)).text, why)
 
 
 def with_reason(title: Phrase, cause: str | None) -> Phrase:
@@ -36,7 +36,7 @@ def with_reason(title: Phrase, cause: str | None) -> Phrase:
 
 def fact_parts(data: ClusterData, facts: Iterable[Fact | None], aspect: Aspect = Aspect.CAUSE) -> list[Part]:
     """Return a part for each fact, which says in the past tense that it began or happened."""
-    statements = (describe_start(data, [fact]) for fact in facts if fact)
+    statements = (describe_start([fact]) for fact in facts if fact)
     return [
         Part(aspect, statement.sentence, quotes(data, statement.sources), facts=statement.facts)
         for statement in statements

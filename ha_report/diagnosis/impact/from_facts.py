@@ -59,12 +59,12 @@ def _impact_statements(data: ClusterData, finding: Finding, causes: Sequence[Fac
     yield from (describe_recurrence(group, clock) for group in _recurring_groups(causes))
     incident = next(reversed(incidents_about(data, finding)), None) or _planned_work_by_fact(data).get(causes[-1].id)
     if incident is None or all(fact.kind is FactKind.HELD for fact in causes):  # a state, and no part of an account
-        yield from describe_facts(data, (fact for fact in with_effects(data, causes) if fact.lasts), clock)
+        yield from describe_facts((fact for fact in with_effects(data, causes) if fact.lasts), clock)
         return
     followed = with_effects(data, causes)
     twice = (fact for fact in followed if fact.kind is FactKind.RAN_TWICE and not fact.lasts)
     yield from describe_facts(
-        data, (fact for fact in twice if fact.id not in finding.claim.facts and fact.span[1] >= incident.span[0]), clock
+        (fact for fact in twice if fact.id not in finding.claim.facts and fact.span[1] >= incident.span[0]), clock
     )
     consequences = _consequences(data, incident)
     keys = [*ids_of(followed), *dict.fromkeys(fact.resource for fact in causes if fact.resource)]
@@ -74,7 +74,7 @@ def _impact_statements(data: ClusterData, finding: Finding, causes: Sequence[Fac
     present = consequences.present.about(keys)
     if any(fact.kind is FactKind.DOWN for fact in present):
         present = consequences.present.about([*keys, *_UNAVAILABLE])
-    yield from describe_facts(data, present, clock)
+    yield from describe_facts(present, clock)
 
 
 class _Index(Generic[_Item]):

@@ -32,7 +32,7 @@ def last_change(data: ClusterData, reason: Reason) -> Iterator[Reason]:
     facts = change_facts(data)
     if change := next((candidate for candidate in reversed(facts) if _concerns(data, candidate, reason)), None):
         file, line = next(iter(change.sources), (None, None))
-        yield Reason(CHANGE, describe_start(data, [facts[change]]).text, line, file=file)
+        yield Reason(CHANGE, describe_start([facts[change]]).text, line, file=file)
 
 
 def last_promotion_us(data: ClusterData, name: str) -> int:

@@ -39,7 +39,7 @@ def account_of(
 ) -> IncidentAccount:
     """Return the account of an incident, given its findings.  That of planned work has no fault."""
     if incident.is_planned:
-        opening = list(trigger_links(data, incident, None)) or [stop_link(data, incident, LinkRole.RESPONSE)]
+        opening = list(trigger_links(data, incident, None)) or [stop_link(incident, LinkRole.RESPONSE)]
         links = *opening, *_consequences(data, incident)
         return IncidentAccount(tuple(map(ExplainedLink, links)))
     fault, *troubles = trouble_links(data, incident, findings)
@@ -120,7 +120,7 @@ def _maintenance_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
     text = Phrase("Maintenance mode had suspended the health checks until {time}", time=clock(end_us))
     facts = [maintenance]
     if change := change_at(data, end_us):
-        text = Phrase("{what} ({why})", what=text, why=describe_start(data, [change], None).text)
+        text = Phrase("{what} ({why})", what=text, why=describe_start([change], None).text)
         facts.append(change)
     yield link_of(LinkRole.OBSTACLE, failure.begin, statement_of(text, facts), [maintenance])._replace(states_time=True)
 
@@ -145,7 +145,7 @@ def _obstacle_links(
         elif fact.kind is FactKind.CHANGED:
             link = link._replace(label=Phrase("Blocked by an earlier change"), node=None)
         elif fact.kind is FactKind.ABSENT and not holds and (command := leaving_command(data, fact)):
-            why = describe_start(data, [command], time_formatter(data)).text
+            why = describe_start([command], time_formatter(data)).text
             text = Phrase("{what} ({why})", what=statement.text, why=why)
             link = link._replace(statement=statement_of(text, [fact, command]))
         yield link._replace(holds=holds, states_time=True)

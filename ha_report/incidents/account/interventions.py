@@ -92,7 +92,7 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
     if is_return and (link := _end_link(LinkRole.TRIGGER, request)):
         return link
     change = change_at(data, request.time_us) or request
-    return link_of(LinkRole.TRIGGER, request.begin, describe_start(data, [change], None), [request])
+    return link_of(LinkRole.TRIGGER, request.begin, describe_start([change], None), [request])
 
 
 def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) -> Iterator[AccountLink]:
@@ -165,9 +165,9 @@ def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) 
 
 
 def _action_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
-    statement = describe_start(data, facts, None)
+    statement = describe_start(facts, None)
     if facts[0].kind is FactKind.FENCING_CONFIRMED and (command := confirming_command(data, facts[0])):
-        what = describe_start(data, [command], None).text
+        what = describe_start([command], None).text
         text = Phrase("{what} to confirm that {node} was off", what=what, node=facts[0].node)
         statement = statement_of(text, [*facts, command])
     return link_of(role, facts[0].begin, statement, facts)

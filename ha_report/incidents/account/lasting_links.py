@@ -31,7 +31,7 @@ def lasting_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
     """Yield what holds at the end, outages first.  A ban is an obstacle while a service is down, and else aftermath."""
     present = present_facts(data, incident)
     is_down = any(fact.kind in OUTAGES for fact in present)
-    statements = {each.text: each for each in describe_facts(data, present, time_formatter(data))}
+    statements = {each.text: each for each in describe_facts(present, time_formatter(data))}
     for statement in statements.values():
         facts = [fact_with_id(data, fact_id) for fact_id in statement.facts]
         first = facts[0]

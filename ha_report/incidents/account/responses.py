@@ -32,7 +32,7 @@ _SEPARATIONS = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.PI
 def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     """Yield the responses, in no particular order."""
     yield from _fencing_links(data, incident)
-    yield from _quorum_links(data, incident)
+    yield from _quorum_links(incident)
     main = incident.main_outage
     transfers = {fact.follows: fact for fact in incident.facts if fact.kind in TRANSFERS}
     for service, outages in grouped(incident.outages, lambda outage: outage.service).items():
@@ -42,7 +42,7 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
                 is_outcome = main is not None and service == main.service and outage is outages[-1]
                 yield link if is_outcome else link._replace(brief=None)
     yield from _return_links(data, incident)
-    yield from _boot_links(data, incident)
+    yield from _boot_links(incident)
     yield from _expired_ban_links(data, incident)
 
 
@@ -57,18 +57,18 @@ def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
     )
     for facts in grouped(fencings, lambda fact: fact.node).values():
         if len(facts) == 1:
-            yield link_of(LinkRole.RESPONSE, facts[0].begin, describe_start(data, facts, None), facts)
+            yield link_of(LinkRole.RESPONSE, facts[0].begin, describe_start(facts, None), facts)
         else:
             statement = describe_recurrence(facts, time_formatter(data))
             yield link_of(LinkRole.RESPONSE, facts[0].begin, statement, facts)._replace(states_time=True)
 
 
-def _quorum_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+def _quorum_links(incident: Incident) -> Iterator[AccountLink]:
     """Yield a past loss of quorum, if it made nodes stop their services."""
     causes = {fact.follows for outage in incident.outages for fact in outage.facts}
     for fact in incident.facts:
         if fact.kind is FactKind.NO_QUORUM and not fact.lasts and fact.id in causes and fact not in incident.troubles:
-            yield link_of(LinkRole.RESPONSE, fact.begin, describe_start(data, [fact], None), [fact])
+            yield link_of(LinkRole.RESPONSE, fact.begin, describe_start([fact], None), [fact])
 
 
 def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str | None, Fact]) -> AccountLink | None:
@@ -81,9 +81,7 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
         return None  # another copy, which may have been running all along
     moves = [transfers[fact.id] for fact in outage.facts if fact.id in transfers]
     told = [arrival] if arrival.kind is FactKind.PROMOTED else _arrived_together(data, outage, arrival, moves)
-    statement = statement_of(
-        describe_start(data, told, None).text, list(dict.fromkeys([arrival, *moves, *outage.facts]))
-    )
+    statement = statement_of(describe_start(told, None).text, list(dict.fromkeys([arrival, *moves, *outage.facts])))
     link = link_of(LinkRole.RESPONSE, displayed_time(arrival), statement, [arrival._replace(resource=outage.service)])
     if any(fact.kind is not FactKind.UNSEEN for fact in outage.facts):
         link = link._replace(downtime=with_planned_stop(data, outage).length)
@@ -142,7 +140,7 @@ def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
             return
 
 
-def _boot_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+def _boot_links(incident: Incident) -> Iterator[AccountLink]:
     """Yield the last boot of each node that has not found its way back into the cluster."""
     apart = [fact for fact in incident.troubles if fact.lasts and fact.kind in (FactKind.ABSENT, FactKind.SPLIT)]
     outside = {node for fact in apart for side in (*fact.sides, [fact.node]) for node in side}
@@ -151,7 +149,7 @@ def _boot_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     }  # that tells the boot
     boots = {fact.node: fact for fact in incident.facts if fact.kind is FactKind.BOOTED and fact.node in outside}
     for boot in boots.values():
-        statement = describe_start(data, [boot], None)
+        statement = describe_start([boot], None)
         yield link_of(LinkRole.RESPONSE, boot.begin, statement, [boot])._replace(label=statement.text)
 
 
@@ -169,6 +167,6 @@ def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
     ]
     for facts in group_similar(bans, by_end=True):
         if command := clearing_command(data, facts[0]):
-            yield link_of(LinkRole.REPAIR, command.begin, describe_start(data, [command], None), [command])
+            yield link_of(LinkRole.REPAIR, command.begin, describe_start([command], None), [command])
         elif facts[0].end and (statement := describe_end(facts, None)):
             yield link_of(LinkRole.RESPONSE, facts[0].end, statement, facts)._replace(label=Phrase("Ban lifted"))

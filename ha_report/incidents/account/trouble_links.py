@@ -46,7 +46,7 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
         repeats = groups.pop(repeat_key(onset[0]), [])
         yield explained_by(_fault_link(data, onset, repeats), fault)
     else:
-        yield explained_by(stop_link(data, incident, LinkRole.FAULT), fault)
+        yield explained_by(stop_link(incident, LinkRole.FAULT), fault)
     told = {cause_key(fault)} if fault else set()
     roles = TroubleRoles(data, incident)
     for facts in _with_similar_joined(list(groups.values())):
@@ -116,21 +116,21 @@ def _fault_link(data: ClusterData, onset: Sequence[Fact], repeats: Sequence[Fact
     ]
     text = link.statement.text
     if graver:
-        text = Phrase.joined([link.statement.sentence, describe_start(data, graver[-1], time_formatter(data)).text])
+        text = Phrase.joined([link.statement.sentence, describe_start(graver[-1], time_formatter(data)).text])
     return link._replace(statement=link.statement._replace(text=text, facts=ids_of([*first, *onset, *repeats])))
 
 
-def stop_link(data: ClusterData, incident: Incident, role: LinkRole) -> AccountLink:
+def stop_link(incident: Incident, role: LinkRole) -> AccountLink:
     """Tell the outage itself, where nothing failed."""
     outage = incident.outages[0]
     stopped = group_similar(fact._replace(end=None) for fact in outage.facts)[0]
-    return link_of(role, outage.begin, describe_start(data, stopped, None), stopped)
+    return link_of(role, outage.begin, describe_start(stopped, None), stopped)
 
 
 def _trouble_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
     first = facts[0]
     is_repeated = len({fact.resource or fact.node for fact in facts}) == 1 and (len(facts) > 1 or first.occurrences > 1)
-    statement = describe_recurrence(facts, time_formatter(data)) if is_repeated else describe_start(data, facts, None)
+    statement = describe_recurrence(facts, time_formatter(data)) if is_repeated else describe_start(facts, None)
     return link_of(role, first.begin, statement, facts)._replace(holds=facts[-1].lasts, states_time=is_repeated)
 
 

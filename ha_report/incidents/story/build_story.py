@@ -62,7 +62,7 @@ def _boundary_steps(data: ClusterData, facts: Sequence[Fact], *, is_end: bool) -
         ) and not are_apart(times)
         formatter = None if is_exact and first.occurrences == 1 else time_formatter(data)
         if not is_end:
-            statement = describe_start(data, [_without_end(fact) for fact in similar], formatter)
+            statement = describe_start([_without_end(fact) for fact in similar], formatter)
             yield FactStep(
                 time.time_us, start_step_kind(first), tuple(similar), statement, common_reason(data, similar)
             )

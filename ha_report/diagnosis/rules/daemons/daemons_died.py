@@ -108,7 +108,7 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
         kind=CauseKind.STATE,
         basis=Basis.CONFIRMED if is_out_of_memory else Basis.NONE,
         confidence=CERTAIN if is_out_of_memory else CAUSE_UNKNOWN,
-        clause=headline(data, deaths[-1]),
+        clause=headline(deaths[-1]),
         details=Phrase.joined(_cause_sentences(node, daemon, related_events, hang_reports)),
         open_question=WHAT_LED_TO_IT,
     )
@@ -137,7 +137,7 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
         claim=Claim(over_us=rejoined_after_boot(data, node, events[-1].time_us), facts=ids_of(*deaths, *effects)),
     )
     trouble = trouble_of_reports(data, TroubleKind.DAEMON, [first], {})
-    return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, data, deaths[-1])))
+    return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, deaths[-1])))
 
 
 def _steps_after_kill(

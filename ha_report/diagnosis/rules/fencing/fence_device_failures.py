@@ -101,7 +101,7 @@ def _lost_fencer_cause(data: ClusterData, failures: list[Failure], stop: Fact) -
         claim=Claim(stated=(stop.id,)),
         headline=Phrase(
             "{cause}, and the fence device {device} then timed out",
-            cause=headline(data, stop),
+            cause=headline(stop),
             device=failures[0].resource,
         ),
     )

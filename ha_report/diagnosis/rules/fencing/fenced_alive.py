@@ -48,7 +48,7 @@ def fenced_alive(data: ClusterData) -> Iterator[Finding]:
     """
     for notice, fact in notice_facts(data).items():
         finding = _early_rejoin_finding(data, notice.line, notice.boot) if notice.boot else _finding(data, notice)
-        finding = finding._replace(title=headline(data, fact), claim=Claim(facts=ids_of(fact)))
+        finding = finding._replace(title=headline(fact), claim=Claim(facts=ids_of(fact)))
         yield with_decision(data, TroubleKind.FENCING, finding)
 
 

@@ -126,7 +126,7 @@ def _still_off_findings(data: ClusterData) -> Iterator[Finding]:
                 confidence=LIKELY,
                 title=Phrase(
                     "{fencing} but not powered back on: it may still be off",
-                    fencing=state_headline(data, [fenced._replace(others=())]),
+                    fencing=state_headline([fenced._replace(others=())]),
                 ),
                 claim=Claim(stated=ids_of(fenced)),
                 cause=Phrase("The device did not confirm in time that the machine was back on."),
@@ -179,7 +179,7 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt]) ->
     broken = (line for failure in _device_failures(data, attempts) for line in result_lines(data, failure))
     return finding._replace(
         severity=_severity(data, fencing, failed),
-        title=with_reason(describe_start(data, [failed._replace(occurrences=1)], None).text, why),
+        title=with_reason(describe_start([failed._replace(occurrences=1)], None).text, why),
         parts=tuple(parts),
         node=fencing.node,
         time=utc(fencing.begin_us),

@@ -139,7 +139,7 @@ def _past_failure_finding(data: ClusterData, fencing: Fencing, proof: tuple[Evid
         corrections = tuple(add_fence_devices(data))
     offer = state_cause(
         confidence=CERTAIN if would_fail else CAUSE_UNKNOWN,
-        headline=headline(data, failed, Phrase("no fence device was available")),
+        headline=headline(failed, Phrase("no fence device was available")),
         details=Phrase.joined(_cause_sentences([], unusable)),
         open_question=None if would_fail else WHAT_LED_TO_IT,
     )
@@ -257,7 +257,7 @@ def _remedy(data: ClusterData, *, has_no_devices: bool) -> Iterator[str]:
 
 def _fencing_off_finding(data: ClusterData, lost: list[Departure]) -> Finding:
     absences = [episodes(data)[departure].fact for departure in lost]
-    loss = describe_start(data, [fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
+    loss = describe_start([fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
     draft = Finding(
         severity="warning",
         confidence=CERTAIN,

@@ -101,7 +101,7 @@ def _history_finding(data: ClusterData, fencing: Fencing) -> Finding:
     return Finding(
         severity="notice" if fencing.client else "warning",
         confidence=CAUSE_UNKNOWN,
-        title=headline(data, fact),
+        title=headline(fact),
         claim=Claim(facts=ids_of(fact)),
         parts=(
             Part(

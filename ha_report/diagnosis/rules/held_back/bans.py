@@ -216,7 +216,7 @@ def failure_ban_findings(data: ClusterData) -> Iterator[Finding]:
         yield Finding(
             severity="warning",
             confidence=CAUSE_UNKNOWN,
-            title=state_headline(data, [ban]),
+            title=state_headline([ban]),
             cause=Phrase("It failed there too often. These files do not show how."),
             claim=Claim(stated=ids_of(ban)),
             resource=name,

@@ -246,7 +246,7 @@ def _link_down_finding(data: ClusterData, losses: list[Fact], no_link_reports: l
     finding = Finding(
         severity="warning",
         confidence=CERTAIN,
-        title=headline(data, link),
+        title=headline(link),
         parts=(
             *_ring_address_parts(data, [link]),
             Part(Aspect.CAUSE, Phrase("corosync then reported that it had no link left.") if last else ""),

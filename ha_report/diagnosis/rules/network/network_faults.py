@@ -108,7 +108,7 @@ def _partition_causes(data: ClusterData, partition: Partition, fact: Fact) -> It
     """Offer a frozen host, and then the faults of the network, each with the change just before."""
     stalls, confidence = stalls_of_split(data, partition), CERTAIN if partition.cut_off else LIKELY
     if len(stalls) == 1 and (frozen := stalls[0].node):
-        title = headline(data, fact, describe_start(data, stalls, None).text)
+        title = headline(fact, describe_start(stalls, None).text)
         steps = tuple(stall_steps(data, frozen, stall_seconds(stalls[0])))
         yield state_cause(title, confidence, WHY_FROZEN)._replace(parts=token_timeout_parts(data, frozen), fix=steps)
     suspect = suspect_of_loss(data, _nodes(partition), partition.begin_us)
@@ -126,7 +126,7 @@ def _network_causes(
     for node in partition.cut_off or _nodes(partition):
         if card := card_fault(data, node, fact.time_us) or card_fault(data, node, partition.begin_us):
             why = card.fault if node == fact.node else Phrase("on {node}, {fault}", node=node, fault=card.fault)
-            offer = state_cause(headline(data, fact, why) + occasion, confidence)
+            offer = state_cause(headline(fact, why) + occasion, confidence)
             yield offer._replace(node=node, evidence=card.lines, fix=card.remedy)
     step = Phrase(
         "On {nodes|each node}, check the network to the others (cable, switch, VLAN, firewall):",
@@ -137,7 +137,7 @@ def _network_causes(
         nodes=listed(sorted(_nodes(partition))),
     )
     details = Phrase.joined(frozen_host_sentences(data, partition)) or cause
-    yield state_cause(headline(data, fact) + occasion, confidence, details)._replace(
+    yield state_cause(headline(fact) + occasion, confidence, details)._replace(
         kind=CauseKind.RULE,  # inferred, so any recorded fault precedes it
         fix=(step, LINKS, networking.INTERFACES, *second_link_advice(data)),
     )
@@ -173,7 +173,7 @@ def _zero_ping_status_finding(data: ClusterData, name: str, losses: list[Fact], 
     finding = Finding(
         severity="error" if stopped else "warning",
         confidence=LIKELY,
-        title=state_headline(data, losses, Phrase("{name} is 0", name=name)),
+        title=state_headline(losses, Phrase("{name} is 0", name=name)),
         cause=cause,
         node=nodes[0],
         evidence=status_line_of(data, name, ": 0"),
@@ -201,7 +201,7 @@ def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
             facts=ids_of(loss, *links, *outages),
             over_us=None if any(fact.lasts for fact in outages) else back_us,
         ),
-        title=headline(data, loss, Phrase("{name} fell to 0", name=loss.detail)),
+        title=headline(loss, Phrase("{name} fell to 0", name=loss.detail)),
         parts=(*fact_parts(data, links[:1]), *planned_move_parts(data, node, time_us)),
         node=node,
         time=utc(loss.time_us),
@@ -231,7 +231,7 @@ def _pause_findings(data: ClusterData) -> Iterator[Finding]:
         finding = Finding(
             severity="warning",
             confidence=CAUSE_UNKNOWN,
-            title=headline(data, longest) + repeats,
+            title=headline(longest) + repeats,
             claim=Claim(stated=ids_of(*stalls)),
             cause=WHY_FROZEN,
             node=node,

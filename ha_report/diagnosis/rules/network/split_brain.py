@@ -92,12 +92,12 @@ def _is_address(data: ClusterData, resource: str) -> bool:
     return agent_type(agent_of(data, resource)) in ADDRESS_AGENTS
 
 
-def _split_title(data: ClusterData, split: Fact, names: list[str]) -> Phrase:
+def _split_title(split: Fact, names: list[str]) -> Phrase:
     if not names:
-        return Phrase("Split brain: {split}, and each side had its own DC", split=headline(data, split))
+        return Phrase("Split brain: {split}, and each side had its own DC", split=headline(split))
     return Phrase(
         "Split brain: {split}, and both sides ran {names}",
-        split=headline(data, split),
+        split=headline(split),
         names=listed(names, _MAX_NAMED),
     )
 
@@ -120,7 +120,7 @@ def _split_brain_finding(data: ClusterData, partition: Partition) -> Finding:
     )
     offer = state_cause(
         confidence=CERTAIN if names or partition.active_twice_events else LIKELY,
-        headline=_split_title(data, split, names),
+        headline=_split_title(split, names),
         details=Phrase.joined(_split_cause(data, partition)),
     )
     draft = Finding(
@@ -155,7 +155,7 @@ def _split_cause(data: ClusterData, partition: Partition) -> Iterator[str]:
 def frozen_host_sentences(data: ClusterData, partition: Partition) -> Iterator[str]:
     """Yield a sentence for each host that reported a pause at the time of a split."""
     for stall in stalls_of_split(data, partition):
-        yield describe_start(data, [stall]).sentence
+        yield describe_start([stall]).sentence
 
 
 def _split_sources(data: ClusterData, partition: Partition) -> Iterator[Source | Event | None]:

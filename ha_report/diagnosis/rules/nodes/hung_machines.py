@@ -78,9 +78,7 @@ def _hung_node_finding(data: ClusterData, hang: Hang, group: list[Failure]) -> F
             resources=tuple(names), facts=ids_of(hang.fact, *(failed_facts(data)[failure] for failure in group))
         ),
         confidence=CERTAIN,
-        title=headline(
-            data, hang.fact, Phrase("{resources} timed out there together", resources=listed(names, _MAX_NAMED))
-        ),
+        title=headline(hang.fact, Phrase("{resources} timed out there together", resources=listed(names, _MAX_NAMED))),
         cause=Phrase.joined(_cause_sentences(signs, frame)),
         parts=(Part(Aspect.RULED_OUT, Phrase("The resources themselves are not the cause.")),),
         node=node,

@@ -58,7 +58,7 @@ def _cut_off_finding(data: ClusterData, node: str, lost: list[Episode], quorum: 
     reports = [episode.departure.reports[0] for episode in lost[:2]]
     offer = state_cause(
         confidence=CERTAIN if faults else LIKELY,
-        headline=headline(data, quorum, _likely_cause(data, node, period, faults)),
+        headline=headline(quorum, _likely_cause(data, node, period, faults)),
         details=Phrase(
             "It lost contact with {others} at once. They may be healthy and see each other.",
             others=listed(episode.node for episode in lost),

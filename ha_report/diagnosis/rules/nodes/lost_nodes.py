@@ -113,7 +113,7 @@ def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
     node, noticed_us = episode.node, episode.departure.time_us
     first_steps, last_steps = tuple(_steps_to_reach_node(data, episode)), tuple(rejoin(data, node, noticed_us))
     draft = _draft(data, episode)._replace(remedy=(*first_steps, *_steps_to_find_cause(data, episode), *last_steps))
-    frame = FindingFrame(partial(loss_headline, data, episode.fact), first_steps, last_steps)
+    frame = FindingFrame(partial(loss_headline, episode.fact), first_steps, last_steps)
     is_machine_fault = episode.onset in (Onset.PANIC, Onset.WATCHDOG) or episode.stall
     suspect = None if is_machine_fault else suspect_of_loss(data, [node], noticed_us)
     if suspect:
@@ -129,7 +129,7 @@ def _offer(data: ClusterData, episode: Episode, *, has_suspect: bool) -> Cause:
     """Return what the way in which a node left says by itself."""
     has_left = episode.departure.kind == "left"
     if has_suspect and not has_left:  # what was done says more than the list of usual causes
-        clause = loss_headline(data, episode.fact, None)
+        clause = loss_headline(episode.fact, None)
     else:
         clause = _title(data, episode, None if episode.fenced else quorum_lost_in(data, episode))
     return Cause(
@@ -204,16 +204,16 @@ def _title(data: ClusterData, episode: Episode, quorum: Fact | None) -> Phrase:
     """Return the title of a loss whose cause is not known.  A node without quorum may itself be the one that is cut off."""
     departure = episode.departure
     if quorum and departure.kind == "lost":
-        effect = describe_start(data, [quorum], None).text
+        effect = describe_start([quorum], None).text
         if quorum.lasts and any(reason.node is None for reason in missing_vote_reasons(data)):
             effect = Phrase("{effect}, and the quorum device gives no vote", effect=effect)
-        return Phrase("{title}; {effect}", title=headline(data, episode.fact), effect=effect)
+        return Phrase("{title}; {effect}", title=headline(episode.fact), effect=effect)
     if _orderly_leave(data, episode):
-        return loss_headline(data, episode.fact, Phrase("its corosync was stopped before Pacemaker had shut down"))
+        return loss_headline(episode.fact, Phrase("its corosync was stopped before Pacemaker had shut down"))
     has_signs = departure.proof or departure.back_us or episode.onset is Onset.ABRUPT
     if has_signs and episode.onset not in (Onset.LEFT, Onset.REQUEST):
-        return loss_headline(data, episode.fact, Phrase("it crashed, froze, or lost power or its network"))
-    return headline(data, episode.fact)
+        return loss_headline(episode.fact, Phrase("it crashed, froze, or lost power or its network"))
+    return headline(episode.fact)
 
 
 def _circumstance_parts(data: ClusterData, episode: Episode) -> Iterator[Part]:
@@ -299,7 +299,7 @@ def _fenced_finding(data: ClusterData, episode: Episode) -> Finding:
         kind=CauseKind.STATE,
         basis=Basis.STATED if reason or is_from_stonith_admin else Basis.NONE,
         confidence=CERTAIN if reason else LIKELY,
-        clause=headline(data, fact, reason),
+        clause=headline(fact, reason),
         details=_BY_STONITH_ADMIN if is_from_stonith_admin else "",
     )
     draft = Finding(
@@ -313,4 +313,4 @@ def _fenced_finding(data: ClusterData, episode: Episode) -> Finding:
         ),
     )
     trouble = trouble_of_reports(data, TroubleKind.LOST_NODE, [line or departure.reports[0]], {"node": episode.node})
-    return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, data, fact)))
+    return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, fact)))

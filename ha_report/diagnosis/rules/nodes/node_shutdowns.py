@@ -43,7 +43,7 @@ def _corosync_stopped_first_finding(data: ClusterData, stop: Event, losses: list
     fact = death_facts(data)[stop]
     return Finding(
         confidence=CERTAIN,
-        title=headline(data, fact),
+        title=headline(fact),
         claim=Claim(facts=ids_of(fact)),
         cause=Phrase("Pacemaker cannot run without corosync, and exits without stopping its resources."),
         node=stop.writer,

@@ -152,12 +152,12 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
         offer = state_cause(title, CERTAIN, Phrase("Its own log shows the cluster daemons shutting down."))
     elif unclean_leaves:
         offer = state_cause(
-            headline(data, loss, Phrase("it crashed, froze, or lost power or its network")),
+            headline(loss, Phrase("it crashed, froze, or lost power or its network")),
             CAUSE_UNKNOWN,
             Phrase("It did not send the leave message that a node sends when it shuts down."),
         )
     elif lost:
-        offer = state_cause(headline(data, loss), LIKELY, basis=Basis.NONE)
+        offer = state_cause(headline(loss), LIKELY, basis=Basis.NONE)
     else:
         offer = state_cause(offline_clause(data, [name]), POSSIBLE, basis=Basis.NONE)
     return decided_finding(data, TroubleKind.LOST_NODE, draft, offer)

@@ -86,10 +86,10 @@ def _absence_or_boot_fact(data: ClusterData, end: BootEnd) -> Fact:
     return fact_of_boot(data, end.boot)
 
 
-def _title(data: ClusterData, fact: Fact, why: str) -> Phrase:
+def _title(fact: Fact, why: str) -> Phrase:
     if fact.kind is FactKind.ABSENT:
-        return loss_headline(data, fact, why)
-    return Phrase("{title} after {why}", title=headline(data, fact), why=why)
+        return loss_headline(fact, why)
+    return Phrase("{title} after {why}", title=headline(fact), why=why)
 
 
 def _requested_reboot_finding(data: ClusterData, end: BootEnd) -> Finding:
@@ -111,7 +111,7 @@ def _unplanned_reboot_finding(data: ClusterData, end: BootEnd, severity: str) ->
         _absence_or_boot_fact(data, end),
         end.how is not ShutdownKind.UNKNOWN,
     )
-    frame = FindingFrame(partial(_title, data, fact), after=tuple(rejoin(data, node, end.boot.time_us)))
+    frame = FindingFrame(partial(_title, fact), after=tuple(rejoin(data, node, end.boot.time_us)))
     if has_last_lines:
         why = Phrase("it crashed, was reset or lost power")
     else:

@@ -23,16 +23,14 @@ def with_requester_named(data: ClusterData, draft: Finding, trouble: NodeTrouble
     """Word the draft on a shutdown with who requested it, or with a note that this is unknown."""
     request = trouble.request
     if request and request.reason:
-        offer = Cause(CauseKind.RULE, Basis.STATED, draft.confidence, headline(data, fact))
-        return investigate_draft(
-            data, offer, draft, trouble, FindingFrame(partial(headline, data, fact), after=draft.remedy)
-        )
+        offer = Cause(CauseKind.RULE, Basis.STATED, draft.confidence, headline(fact))
+        return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, fact), after=draft.remedy))
     if request and (request.of_machine or request.job):
         sentence = Phrase("These files do not show who asked for it.")
         if request.running_job:
             sentence = Phrase.joined([sentence, request.running_job])
         draft = draft._replace(parts=(Part(Aspect.OPEN, sentence),))
-    return draft._replace(title=headline(data, fact))
+    return draft._replace(title=headline(fact))
 
 
 def abrupt_log_end_part(data: ClusterData, end: BootEnd) -> Part:
@@ -46,11 +44,11 @@ def abrupt_log_end_part(data: ClusterData, end: BootEnd) -> Part:
     return Part(Aspect.OPEN, sentence, quotes(data, end.sources))
 
 
-def loss_headline(data: ClusterData, absent: Fact, why: str | None) -> Phrase:
+def loss_headline(absent: Fact, why: str | None) -> Phrase:
     """Return the title for a lost node. If a cause is given, the title itself omits how the node was lost."""
     if why and absent.how in (Onset.PANIC.value, Onset.WATCHDOG.value, Onset.LOST.value):
         absent = absent._replace(how=Onset.LOST.value, others=())
-    return headline(data, absent, why)
+    return headline(absent, why)
 
 
 def not_enabled_clause(outside: NodeOutsideCluster) -> Phrase:
