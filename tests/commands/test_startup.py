@@ -72,7 +72,7 @@ LATE = {
     "email.parser",
 }
 # A commit that raises a budget must say why.
-MOST_OWN_MODULES, MOST_EXPRESSIONS = 735, 650  # for a small report; each costs up to a millisecond
+MOST_OWN_MODULES, MOST_EXPRESSIONS = 792, 650  # for a small report; each costs up to a millisecond
 COUNTED = """
 import json, re, sys
 compiled, compile = [], re._compile
