@@ -10,7 +10,10 @@
   const hashOf = (begin, end) => `#t=${iso(begin - AROUND_MS)}/${iso(end + AROUND_MS)}`;
 
   // The time under the headline that is shown; NaN if it has none.
-  haReport.timeOfFailure = () => Date.parse(all("#verdict .tags time").find((it) => !it.closest("[hidden]"))?.dateTime);
+  haReport.timeOfFailure = () => {
+    const dated = all("#verdict .tags :is(time, [data-time])").find((it) => !it.closest("[hidden]"));
+    return Date.parse(dated?.dateTime ?? dated?.dataset.time);
+  };
   haReport.hashOf = hashOf;
   haReport.hasTimeline = document.getElementById("timeline") !== null;
   if (!haReport.hasTimeline) {
