@@ -115,9 +115,8 @@ def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) 
 
 def _ending_links(data: ClusterData, ending: Fact) -> Iterator[AccountLink]:
     is_action = ending.end == ending.begin
-    role = (
-        LinkRole.REPAIR if is_action or ending.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) else LinkRole.RESPONSE
-    )
+    is_lifted = ending.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) or ending.how == "constraint"
+    role = LinkRole.REPAIR if is_action or is_lifted else LinkRole.RESPONSE
     if link := _action_link(data, role, [ending]) if is_action else _end_link(role, ending):
         text = Phrase("{what}, which let the service start again", what=link.statement.text)
         yield link._replace(statement=link.statement._replace(text=text))

@@ -12,7 +12,6 @@ from tests.support.long_cases import first_is_quick
 pytestmark = [pytest.mark.cases, pytest.mark.bulk]
 
 RUNS = sorted(STORED.iterdir(), key=lambda run: int(run.name))
-KNOWN_OMISSIONS = {"10111": ("ban g_shop node02", "ban g_shop node03", "clear g_shop")}
 
 
 def test_the_runs_cover_all_that_a_seed_draws():
@@ -36,7 +35,4 @@ def test_the_accounts_tell_what_was_done_in_every_form(run):
     verdicts = list(verdicts_on_accounts(run))
     assert {form for form, _ in verdicts} >= {"whole", "logs", "syslog", "seconds", "skewed", "rotated", "node01"}
     failures = [f"{form}: {verdict}" for form, verdict in verdicts if verdict.is_failure]
-    known = [f"whole: MISSING the link for '{step}'" for step in KNOWN_OMISSIONS.get(run.name, ())]
-    assert [failure.partition(" at ")[0] for failure in failures] == known, failures
-    if known:
-        pytest.xfail("the account omits the bans that kept a service down for a few seconds")
+    assert failures == []
