@@ -4,16 +4,13 @@ import json
 
 import pytest
 
+from tests.copies.lost_replica import BROKEN, FOLLOWING, HEALTHY, LOST, SYNC
 from tests.copies.replicated_clusters import STARTS, cluster, data_status, output
 from tests.support.timed_logs import line
 from tests.vendors.vendor_clusters import report, result
 
 pytestmark = pytest.mark.bulk
 
-SYNC = "STREAMING|SYNC"
-FOLLOWING = [*STARTS, data_status(30, "DISCONNECT", SYNC)]
-LOST = [*FOLLOWING, data_status(300, SYNC, "DISCONNECT")]
-HEALTHY, BROKEN = {"db-data-status": f"LATEST {SYNC}"}, {"db-data-status": "LATEST DISCONNECT"}
 THREADS = "mariadb(db)[5]: ERROR: MariaDB Slave SQL threads currently not running."
 HADR = "db2(db)[5]: WARNING: DB2 database inst(0)/shop in status STANDBY/{} can never be promoted"
 REDIS_LOST = [

@@ -1,7 +1,7 @@
 """A period without a spare claims no more about its end than the files show."""
 
+from tests.copies.lost_replica import HEALTHY, LOST
 from tests.copies.replicated_clusters import cluster, data_status, output
-from tests.copies.test_gaps import HEALTHY, LOST
 
 
 def test_a_gap_whose_end_is_not_logged_has_only_an_upper_bound(tmp_path):

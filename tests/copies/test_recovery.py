@@ -3,8 +3,8 @@
 import pytest
 
 from tests.copies.replicated_clusters import cluster, output
-from tests.diagnosis.advice.test_drastic_steps import OUTDATED, printed
-from tests.diagnosis.rules.test_drbd_connections import ALONE, OAK, WAITING, changes, status
+from tests.diagnosis.advice.failed_clusters import OUTDATED, printed
+from tests.diagnosis.rules.drbd_statuses import ALONE, OAK, WAITING, changes, status
 from tests.reading.sources import write
 
 

@@ -12,7 +12,7 @@ from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.model import CommandStep, Shell
 from reports.findings.remedy_steps import numbered_steps, remedy_steps
 from tests.diagnosis.advice.clusters import data_with
-from tests.diagnosis.advice.safe_commands import harms_of
+from tests.diagnosis.advice.failed_clusters import BOTH, OUTDATED, failed, printed
 from tests.diagnosis.invariants.healing import recovery_of
 from tests.reading.sources import write
 from tests.support.all_cases import each_case
@@ -22,29 +22,7 @@ from tests.support.small_cases import folder_of
 pytestmark = pytest.mark.bulk
 
 DRASTIC = ("interrupts", "destroys", "powers off")
-BOTH, ELM_ALONE = "Online: [ oak elm ]", "Online: [ elm ]\nOFFLINE: [ oak ]"
-
-
-def printed(folder):
-    findings = diagnosed(folder)
-    assert [harm for finding in findings for harm in harms_of(finding)] == []
-    return "\n".join(line for finding in findings for line in finding.remedy if line.startswith("$ "))
-
-
-def failed(agent, operation, reason, parameters=""):
-    """Return a function that makes the files of a cluster in a given state, in which `app` has failed on elm."""
-
-    def files(*states, nodes=BOTH, **more):
-        instances = "".join(f" app\t({agent}):\t{state}\n" for state in states)
-        action = (
-            f"Failed Resource Actions:\n* app_{operation}_0 on elm 'error' (1): call=3, status='complete', exitreason='{reason}',"
-            " last-rc-change='Mon Sep 14 03:00:00 2026', queued=0ms, exec=9ms\n"
-        )
-        head = f"Last updated: Mon Sep 14 03:20:00 2026\nCurrent DC: elm - partition with quorum\n{nodes}\n\n"
-        status = f"{head}Full list of resources:\n{instances}\n{action}" if states else action
-        return {"crm_mon.txt": status, "crm.txt": f"primitive app {agent} params a=b {parameters}\n", **more}
-
-    return files
+ELM_ALONE = "Online: [ elm ]\nOFFLINE: [ oak ]"
 
 
 CRASHED = failed("ocf:heartbeat:pgsqlms", "stop", 'Unexpected state for instance "app" (returned 9)')
@@ -52,9 +30,6 @@ LOCKED = failed(
     "ocf:heartbeat:pgsql",
     "start",
     "My data may be inconsistent. You have to remove /tmp/PGSQL.lock file to force start.",
-)
-OUTDATED = failed(
-    "ocf:linbit:drbd", "promote", "State change failed: (-2) Need access to UpToDate data", "drbd_resource=r0"
 )
 BLANK = failed("ocf:linbit:drbd", "start", "No valid meta data found", "drbd_resource=r0")
 DAMAGED = failed(

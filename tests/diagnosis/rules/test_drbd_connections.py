@@ -4,10 +4,10 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
+from tests.diagnosis.rules.drbd_statuses import ALONE, OAK, UP, WAITING, changes, status
 from tests.reading.sources import write
 from tests.support.cluster_data import diagnosed
 
-ALONE, WAITING, UP = "StandAlone", "Connecting", "Connected"
 CLUSTER = """Last updated: Mon Nov 23 14:20:11 2026
 Current DC: oak - partition with quorum
 Online: [ oak elm ]
@@ -17,23 +17,11 @@ Online: [ oak elm ]
 """
 
 
-def status(host, role, disk="UpToDate", **peers):
-    prompt = f"[root@{host} ~]# drbdadm status\n" if host else ""
-    return f"{prompt}r0 role:{role}\n  disk:{disk}\n" + "".join(
-        f"  {peer} connection:{state}\n" for peer, state in peers.items()
-    )
-
-
 def proc(state, role, disk="UpToDate", flags="r-----"):
     return f" 0: cs:{state} ro:{role}/Secondary ds:{disk}/UpToDate C {flags}\n"
 
 
-def changes(folder, files):
-    lines = (line for finding in diagnosed(write(folder, files)) for line in finding.remedy)
-    return [f"{line.node}: {line.text}" for line in lines if line.startswith("$ ") and "connect" in line]
-
-
-OAK, ELM = status("oak", "Primary", elm=ALONE), status("elm", "Secondary", "Outdated", oak=ALONE)
+ELM = status("elm", "Secondary", "Outdated", oak=ALONE)
 DISCARD = "drbdadm connect --discard-my-data r0"
 ELM_GIVES_UP = [f"elm: {DISCARD}", "oak: drbdadm connect r0"]
 THREE = status("oak", "Primary", elm=UP, ash=ALONE) + status("elm", "Secondary", "Inconsistent", oak=UP, ash=WAITING)
