@@ -7,6 +7,9 @@ from itertools import pairwise
 from benchmarks.field.causes import Label, judge
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.requested_window import AskedWindow
+from ha_report.content.build_report import build_report
+from ha_report.diagnosis.engine import findings_of
+from ha_report.incidents.choice import chosen_incident
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.reading import read_cluster_data
 from reports.exports import report_json
@@ -35,6 +38,9 @@ def report_data(case):
         window = AskedWindow(options.get("-f"), options.get("-t"), timezone.utc)
         with read_cluster_data([str(case.folder)], None, lambda _line: None, window) as (data, _):
             report = Diagnosed(case.folder, data).report
+    if "--incident" in options:
+        chosen = chosen_incident(case.data, options["--incident"])
+        report = build_report(case.data, findings_of(case.data, chosen), version="0", chosen=chosen)
     return json.loads(json.dumps(report_json.document_without_events(report)))
 
 
