@@ -62,5 +62,6 @@ def test_without_the_words_of_the_service_no_command_changes_a_node(folder):
     rewrite(
         folder, (*logs, "cib.xml", "crm_mon.xml", "crm_mon.txt"), lambda text: REASON.sub("", OF_SERVICE.sub("", text))
     )
-    changing = [step for step in commands(diagnosed(folder)[0]) if step.effect != "reads"]
+    first = next(each for each in diagnosed(folder) if each.rule != "fenced-alive")  # that rests on the cluster's words
+    changing = [step for step in commands(first) if step.effect != "reads"]
     assert [step for step in changing if not step.startswith(("$ crm", "$ pcs", "$ cibadmin"))] == []

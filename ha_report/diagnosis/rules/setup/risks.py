@@ -8,7 +8,8 @@ from ha_report.cluster.model.core import TIMED_OUT, base_name
 from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.fencing import fencings
 from ha_report.cluster.nodes.partitions import partitions
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.folded_failures import failures, lines_of_agent
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import CHECK_CONFIGURATION
 from ha_report.diagnosis.causes.deciding_line import has_given_up
 from ha_report.diagnosis.checks.run import violation_result, violations_of
@@ -71,7 +72,7 @@ def _failed_resource_findings(data: ClusterData) -> Iterator[Finding]:
     timed_out -= {  # more time would not have helped these
         (failure.resource, failure.operation)
         for failure in failures(data)
-        if failure.timed_out and has_given_up(data, from_failures.trouble_of_failure(data, failure))
+        if failure.timed_out and _was_failing(data, failure)
     }
 
     def is_relevant(violation: Violation) -> bool:
@@ -87,6 +88,12 @@ def _failed_resource_findings(data: ClusterData) -> Iterator[Finding]:
     for subject, check in checks:
         violations = filter(is_relevant, violations_of(data, subject, check))
         yield from (_finding(violation_result(data, subject, check, violation)) for violation in violations)
+
+
+def _was_failing(data: ClusterData, failure: Failure) -> bool:
+    """Say whether the service had given up, or the agent was already reporting errors, when the time ran out."""
+    has_errors = any(event.kind == "agent-error" for event in lines_of_agent(data, failure))
+    return has_errors or has_given_up(data, from_failures.trouble_of_failure(data, failure))
 
 
 def _finding(result: CheckResult) -> Finding:
