@@ -317,7 +317,7 @@ def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: Paste
     draft = Finding(node=line.node, evidence=quotes(data, [line.source]))
     writer = _writer_label(line, Phrase("A service"))
     frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
-    return investigate_draft(
+    finding = investigate_draft(
         data,
         offer,
         draft,
@@ -325,3 +325,6 @@ def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: Paste
         frame,
         symptom_match._replace(agent_known=False),
     )
+    # This trouble has no lines of its own for a quotation to cite.
+    parts = (part._replace(proof=draft.evidence) if part.words and not part.proof else part for part in finding.parts)
+    return finding._replace(parts=tuple(parts))
