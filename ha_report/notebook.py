@@ -126,10 +126,9 @@ class Loaded:
     @cached_property
     def downtime(self) -> pd.DataFrame:
         """One row for each time that a resource ran nowhere; `seconds` is NaN if it did not come back."""
-        rows = [(gap.resource, gap.begin, gap.end) for gap in downtimes_in_window(self.incident)]
-        frame = _with_time_columns(pd.DataFrame(rows, columns=["resource", "from", "to"]), "from", "to")
-        frame["seconds"] = (frame["to"] - frame["from"]).dt.total_seconds()
-        return frame
+        rows = [(gap.resource, gap.begin, gap.end, gap.seconds) for gap in downtimes_in_window(self.incident)]
+        frame = pd.DataFrame(rows, columns=["resource", "from", "to", "seconds"]).astype({"seconds": float})
+        return _with_time_columns(frame, "from", "to")
 
     @cached_property
     def changes(self) -> pd.DataFrame:

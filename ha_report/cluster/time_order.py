@@ -41,6 +41,11 @@ def is_after(row: MaybeTimed, time_us: int) -> bool:
     return row.time_us is not None and row.time_us > time_us
 
 
+def is_before(row: MaybeTimed, time_us: int) -> bool:
+    """Say whether a row is known to be earlier than `time_us`."""
+    return row.time_us is not None and row.time_us < time_us
+
+
 def follows_within(earlier: MaybeTimed, later: MaybeTimed, limit_us: int) -> bool:
     """Say whether `later` is at most `limit_us` after `earlier`, so that the two belong together.
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.cluster.time_tolerances import ONE_GATHERING, REPLICA_CONNECTS, ROUNDING, SETTLED
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.model import BROKEN, Copy, CopyState, ReplicationGap
@@ -13,6 +13,7 @@ from ha_report.copies.states import copy_at, copy_history
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.runs_before_logs import with_run_before_logs
+from ha_report.history.time_bounds import last_of
 
 
 class _Lapse(NamedTuple):
@@ -45,7 +46,8 @@ def gaps_in_window(data: ClusterData) -> list[ReplicationGap]:
     return [
         gap
         for gap in replication_gaps(data)
-        if (gap.begin_us or 0) <= (end_us or END_OF_TIME) and (gap.end_us or END_OF_TIME) >= (begin_us or 0)
+        if (gap.begin_us or START_OF_TIME) <= (end_us or END_OF_TIME)
+        and (gap.end_us or END_OF_TIME) >= (begin_us or START_OF_TIME)
     ]
 
 
@@ -86,7 +88,7 @@ def _gaps_in(data: ClusterData, resource: str, lapse: _Lapse) -> Iterator[Replic
 def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: Fact) -> ReplicationGap | None:
     """Return the gap, unless it only belongs to a start, a stop or planned work."""
     copy, last_us = lapse.first, data.window_us[1] or END_OF_TIME
-    started_us = max((order_of(fact) for fact in (run, promotion) if fact.how == "started"), default=0)
+    started_us = max((order_of(fact) for fact in (run, promotion) if fact.how == "started"), default=START_OF_TIME)
     if started_us > last_us + ONE_GATHERING:  # a CIB is newer than all logs, and does not say when it was saved
         last_us = END_OF_TIME
     stops = [fact.end.earliest_us or order_of(fact) for fact in (run, promotion) if fact.end]
@@ -109,7 +111,7 @@ def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: 
         copy=copy,
         primary=str(promotion.node),
         begin_us=begin_us if copy.since_us or started_us > copy.time_us else None,
-        end_us=end_us and min(end_us, max(data.window_us[1] or 0, begin_us)),
+        end_us=end_us and min(end_us, last_of(begin_us, data.window_us[1])),
         has_caught_up=end_us == lapse.end_us and end_us not in (None, END_OF_TIME),
         may_have_ended_earlier=end_us == lapse.end_us and lapse.may_have_ended_earlier,
         spares=_spares(data, resource, begin_us if end_us else END_OF_TIME, (run.node, promotion.node)),

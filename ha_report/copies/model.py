@@ -3,7 +3,7 @@
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import Source
 
 
@@ -39,7 +39,7 @@ class Copy(NamedTuple):
 
     node: str
     state: CopyState = CopyState.UNKNOWN
-    time_us: int = 0
+    time_us: int = START_OF_TIME  # the state before the first reading has no beginning
     readings: tuple[Reading, ...] = ()  # the agent acts on the first
 
     @property

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of, properties_of, property_source, states_of
-from ha_report.cluster.event_lookups import END_OF_TIME, events_of, time_or_end
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, events_of, time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import UNPROMOTED, Source
 from ha_report.cluster.time_tolerances import COMPLAINT_REPEATS, ONE_GATHERING
@@ -100,7 +100,7 @@ def _while_repeated(data: ClusterData, readings: Iterable[Reading]) -> Iterator[
     in_order = sorted(readings, key=lambda reading: (reading.time_us, reading.source))
     for of_node in grouped(in_order, lambda reading: reading.node).values():
         runs = _runs(of_node)
-        ends = [*(run[0].time_us for run in runs[1:]), data.window_us[1] or 0]
+        ends = [*(run[0].time_us for run in runs[1:]), data.window_us[1] or START_OF_TIME]
         for run, end_us in zip(runs, ends, strict=True):
             first, last = run[0], run[-1]
             yield first

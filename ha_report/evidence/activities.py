@@ -8,6 +8,7 @@ from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import CHANGED, COMMAND, FILE, PACKAGE, Change
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configured_resources
+from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.time_tolerances import ACTIVITY_LOOK_BACK, PACKAGE_INSTALL_TIME
@@ -55,7 +56,7 @@ class Activity:
 
 
 @per_cluster
-def activities_before(data: ClusterData, node: str, end_us: int, since_us: int = 0) -> list[Activity]:
+def activities_before(data: ClusterData, node: str, end_us: int, since_us: int = START_OF_TIME) -> list[Activity]:
     """Return what was done on a node up to a time, in order.  What began before `since_us` may be missing."""
     edits = (change for change in changes_on_node(data, node) if change.time_us <= end_us)
     activities = [*map(_activity_of_change, edits), *_logged_activities(data, node, end_us, since_us)]

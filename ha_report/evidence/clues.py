@@ -36,7 +36,7 @@ def clue_of(message: LogMessage) -> Clue:
     return Clue(
         text=text,
         proof=tuple(line._replace(text=line.text[:MAX_QUOTE_LENGTH]) for line in lines),
-        time=instant(message.time_us) if message.time_us else None,
+        time=instant(message.time_us) if message.has_own_time else None,
         program=message.program or message.source.file.rpartition("/")[2],
         is_minor=not _is_telling(message, text),
     )

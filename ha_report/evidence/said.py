@@ -140,19 +140,19 @@ def _agent_output(data: ClusterData, trouble: Trouble, period: TimeRange, known:
 
 
 def undated_log_ends(data: ClusterData, trouble: Trouble) -> list[LogMessage]:
-    """Return the lines without a time that end the service's own logs, if it has not run since.  Their time is 0.
+    """Return the lines without a time that end the service's own logs, if it has not run since.
 
-    What the same log ends with on a node without a failure is left out.
+    They are placed at the end of the trouble.  What the same log ends with on a node without a failure is left out.
     """
-    if not trouble.lasts or trouble.failure is None:
+    if not trouble.lasts or trouble.failure is None or trouble.period is None:
         return []
-    ends = list(_undated_ends(data, voice_of(data, trouble)))
+    ends = list(_undated_ends(data, voice_of(data, trouble), trouble.period.end_us))
     failed = {run.node for run in failed_by_resource(data).get(base_name(trouble.failure.first.resource), ())}
     usual = {message.shape for message in ends if message.node not in failed}
     return first_of_each_shape(end for end in ends if end.node == trouble.node and end.shape not in usual)
 
 
-def _undated_ends(data: ClusterData, voice: Voice) -> Iterator[LogMessage]:
+def _undated_ends(data: ClusterData, voice: Voice, placed_us: int) -> Iterator[LogMessage]:
     excerpts = [log.open() for log in log_reader(data).logs.values() if log.name.endswith(SERVICE_LOGS_FILE)]
     for log in excerpts:
         for numbers, path in log.sections:
@@ -165,7 +165,8 @@ def _undated_ends(data: ClusterData, voice: Voice) -> Iterator[LogMessage]:
                 text, level = text_and_level(line.text)
                 if text[:1].strip():
                     yield LogMessage(
-                        time_us=0,
+                        time_us=placed_us,
+                        has_own_time=False,
                         node=log.file.node,
                         program=PurePosixPath(path).name,
                         resource=None,

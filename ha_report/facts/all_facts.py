@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 
+from ha_report.cluster.clocks.steps import clock_steps, stopwatch_for
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.grouping import grouped
@@ -59,13 +60,17 @@ _BUILDERS: dict[FactKind, Callable[[ClusterData], list[Fact]]] = {
     FactKind.CLEANED_UP: of_failures.clean_ups,
     FactKind.JOB: of_changes_and_jobs.job_facts,
 }
+_KINDS_WITH_DOWNTIME = (FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED, FactKind.MOVED, FactKind.RESTARTED)
 
 
 @per_cluster
 def facts_of(data: ClusterData, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` (default: all) in order of time; those without a time come last."""
     if len(kinds) == 1:
-        return limited_to_evidence(data, kinds[0], _BUILDERS[kinds[0]](data))
+        facts = limited_to_evidence(data, kinds[0], _BUILDERS[kinds[0]](data))
+        if kinds[0] in _KINDS_WITH_DOWNTIME and clock_steps(data):
+            return [fact._replace(stopwatch=stopwatch_for(data, fact.span, fact.sources)) for fact in facts]
+        return facts
     return sorted((fact for kind in kinds or FactKind for fact in facts_of(data, kind)), key=order_of)
 
 

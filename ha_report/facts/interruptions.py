@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
+from ha_report.cluster.clocks.steps import joint_stopwatch
 from ha_report.facts.model import Fact, order_of
 from ha_report.history.time_bounds import Bounds
 
@@ -24,4 +25,5 @@ def spanning_outage(outages: Sequence[Fact]) -> Fact:
         return outages[0]
     first, last = outages[0], max(outages, key=lambda outage: (outage.span[1], outage.lasts))
     earliest_us = min(outage.span[0] for outage in outages) or None
-    return first._replace(begin=Bounds(earliest_us, first.begin.latest_us), end=last.end)
+    stopwatch = joint_stopwatch(outage.stopwatch for outage in outages)
+    return first._replace(begin=Bounds(earliest_us, first.begin.latest_us), end=last.end, stopwatch=stopwatch)

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping
 from enum import Enum
 from typing import NamedTuple, TypeVar
 
+from ha_report.cluster.clocks.steps import STEADY, Stopwatch
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import Event, Source
 from ha_report.history.time_bounds import Bounds
@@ -69,6 +70,7 @@ class Fact(NamedTuple):
     occurrences: int = 1  # how often it happened between `begin` and `end`
     follows: str | None = None  # the id of the failure, absence or other fact that it belongs to
     sources: tuple[Source, ...] = ()
+    stopwatch: Stopwatch = STEADY  # allows for steps of the clocks that date an outage or a move
     id: str = ""  # "down-3": the third of its kind
 
     @property
@@ -94,8 +96,9 @@ class Fact(NamedTuple):
         if self.end is None:
             return Bounds()
         (first_begin, last_begin), (first_end, last_end) = self.begin, self.end
-        shortest_us = None if last_begin is None or first_end is None else max(first_end - last_begin, 0)
-        longest_us = None if first_begin is None or last_end is None else max(last_end - first_begin, 0)
+        watch = self.stopwatch
+        shortest_us = None if last_begin is None or first_end is None else watch.least_us(last_begin, first_end)
+        longest_us = None if first_begin is None or last_end is None else watch.most_us(first_begin, last_end)
         return Bounds(shortest_us, longest_us)
 
 

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import distinct_events, events_of, has_time, logged_by, time_or_end
+from ha_report.cluster.event_lookups import START_OF_TIME, distinct_events, events_of, has_time, logged_by, time_or_end
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.boots import Boot, next_boot
@@ -123,7 +123,7 @@ def _boot_after(data: ClusterData, fencing: Fencing) -> Boot | None:
 
 
 def _last_fencing_activity(data: ClusterData, notice: TimedEvent) -> Event | None:
-    earlier = logged_by(data, notice.writer, 0, notice.time_us, "stack-started", *_FENCING_ACTIVITY)
+    earlier = logged_by(data, notice.writer, START_OF_TIME, notice.time_us, "stack-started", *_FENCING_ACTIVITY)
     last = next(
         (event for event in reversed(earlier) if event.kind == "stack-started" or event.node == notice.writer), None
     )

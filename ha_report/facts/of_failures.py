@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from ha_report.cluster.changes.earlier_settings import meta_at, resource_at, was_fencing_off
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import migration_threshold_of, primitives_in
-from ha_report.cluster.event_lookups import END_OF_TIME, between, distinct_events, events_of, logged_by
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, distinct_events, events_of, logged_by
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event, FailCount, OcfRc, Source, base_name
 from ha_report.cluster.operations.folded_failures import failures, failures_at, sources_of
@@ -89,7 +89,7 @@ def last_failure(data: ClusterData, resource: str, node: str | None, time_us: in
 def _failure_times(data: ClusterData, resource: str, node: str | None) -> list[tuple[int, Failure]]:
     """Return each time at which a resource failed on a node; a failure without a time counts as the oldest."""
     runs = (
-        (microseconds(run.time) if run.time else 0, failure)
+        (microseconds(run.time) if run.time else START_OF_TIME, failure)
         for failure in failures_at(data, resource, node)
         for run in failure.operations
     )

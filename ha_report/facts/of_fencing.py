@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import TimeIndex, distinct_events, events_of, logged_about
+from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, distinct_events, events_of, logged_about
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.fencing import (
@@ -95,7 +95,7 @@ def devices_tried(data: ClusterData) -> list[Fact]:
 
 def _is_retry(data: ClusterData, run: list[Event], event: Event) -> bool:
     """Say whether a failure continues a run.  One after a confirmation by hand is no part of the failed fencing."""
-    confirmed = _confirmations(data).overlapping(run[-1].time_us or 0, event.time_us or 0)
+    confirmed = _confirmations(data).overlapping(run[-1].time_us or START_OF_TIME, event.time_us or START_OF_TIME)
     return follows_within(run[-1], event, FENCE_DEVICE_TO_RESULT) and all(each.node != event.node for each in confirmed)
 
 

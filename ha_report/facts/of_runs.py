@@ -247,7 +247,7 @@ def _recorded_time(data: ClusterData, period: ResourcePeriod) -> Bounds | None:
 def last_healthy_us(data: ClusterData, failure: Fact) -> int | None:
     """Return until when the instance whose monitor failed had certainly run."""
     periods = history_of(data).periods.get(failure.resource or "", {}).get(failure.node or "", [])
-    index = bisect_left(periods, failure.span[0], key=lambda period: period.begin_us or 0)
+    index = bisect_left(periods, failure.span[0], key=begin_order)
     if index == len(periods) or periods[index].operation != "monitor":
         return None
     last = periods[index - 1] if index else periods[index]._replace(begin_us=None, confirmed_us=None)

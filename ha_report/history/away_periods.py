@@ -32,7 +32,7 @@ def away_periods(data: ClusterData, node: str) -> Iterator[AwayPeriods]:
     """Yield each sequence of periods in which the node was not a member, from the first that proves its absence."""
     periods = history_of(data).nodes.get(node, ())
     indexes = range(len(periods))
-    joined_us = 0
+    joined_us = START_OF_TIME
     for is_member, group in groupby(indexes, key=lambda index: _is_member(data, periods[index])):
         run = list(group)
         if is_member:

@@ -10,7 +10,7 @@ from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.cluster.time_tolerances import PROMPT_START, RESTART_PAUSE
 from ha_report.history.disabled_periods import REMOVED
-from ha_report.history.earlier_runs import ends_earlier_run
+from ha_report.history.earlier_runs import ends_earlier_run, is_logged
 from ha_report.history.last_state import is_down_now
 from ha_report.history.model import (
     PeriodCause,
@@ -144,8 +144,10 @@ def _first_sign_of_outage(data: ClusterData, name: str, before_us: int) -> Timed
         and period.begin_us < before_us
         and _shows_outage(period, will_run=before_us < END_OF_TIME)
     ]
-    signs += (period for period in _ends_of_earlier_runs(data, name) if period.begin_us <= before_us)
-    return min(signs, key=lambda period: period.begin_us, default=None)
+    ends = [period for period in _ends_of_earlier_runs(data, name) if period.begin_us <= before_us]
+    if ends:  # it has run since the failures that a status remembers from before the logs
+        signs = [period for period in signs if is_logged(data, period)]
+    return min([*signs, *ends], key=lambda period: period.begin_us, default=None)
 
 
 def _ends_of_earlier_runs(data: ClusterData, name: str) -> Iterator[TimedResourcePeriod]:

@@ -44,12 +44,17 @@ def is_failed_monitor(data: ClusterData, result: Observation) -> bool:
 def ends_earlier_run(data: ClusterData, periods: Sequence[ResourcePeriod]) -> bool:
     """Say whether the periods of a resource on a node begin with a log line about the end of a run."""
     first = periods[0]
-    if not (has_exact_begin(first) and first.source and first.source.file in _log_files(data)):
+    if not (has_exact_begin(first) and is_logged(data, first)):
         return False
     if first.operation in ("monitor", "asyncmon"):
         failures = failures_at(data, first.resource, first.node)
         return first.cause == PeriodCause.FAILURE and not any(failure.is_probe for failure in failures[:1])
     return first.cause == PeriodCause.LOST_NODE or first.operation in ("stop", "demote")
+
+
+def is_logged(data: ClusterData, period: ResourcePeriod) -> bool:
+    """Say whether a period begins with a log line, and not with an entry of a status."""
+    return period.source is not None and period.source.file in _log_files(data)
 
 
 @per_cluster

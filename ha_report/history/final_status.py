@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations, corosync_node_list
-from ha_report.cluster.event_lookups import events_of
+from ha_report.cluster.event_lookups import START_OF_TIME, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import NodeState, ResourceState, base_name
 from ha_report.cluster.nodes.departures import departures
@@ -85,7 +85,7 @@ def final_resource_states(data: ClusterData, agents: Mapping[str, str]) -> list[
     """Return a row for each instance that runs, and one for each resource that does not."""
     status, history = last_status(data), history_of(data)
     status_rows = status.snapshot.resources if status is not None else []
-    since_us = status.order_us if status is not None and status_rows else 0
+    since_us = status.order_us if status is not None and status_rows else START_OF_TIME
     configured = next((snapshot.resources for snapshot in reversed(data.snapshots) if snapshot.resources), [])
     rows = grouped(status_rows or configured, lambda instance: base_name(instance.id))
     changed_since = {

@@ -36,7 +36,7 @@ def cluster_recovered_after(
     last, name = _last_recoveries(data), resource and base_name(resource)
     if last.lines.get((name, source.file), 0) > source.line:
         return True
-    return time_us is not None and max(last.times_us.get(name, 0), last.healthy_us) > time_us
+    return time_us is not None and max(last.times_us.get(name, START_OF_TIME), last.healthy_us) > time_us
 
 
 def cluster_has_worked(data: ClusterData) -> bool:
@@ -110,7 +110,7 @@ def _last_recoveries(data: ClusterData) -> _Recoveries:
             if is_result:
                 names.append(None)
             for name in names:
-                last.times_us[name] = last_of(last.times_us.get(name, 0), event.time_us)
+                last.times_us[name] = last_of(last.times_us.get(name, START_OF_TIME), event.time_us)
                 last.lines[name, event.file] = max(last.lines.get((name, event.file), 0), event.line)
     return last
 

@@ -10,7 +10,14 @@ from itertools import pairwise
 from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of, logged_by, timed_between
+from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
+    START_OF_TIME,
+    distinct_events,
+    events_of,
+    logged_by,
+    timed_between,
+)
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
@@ -104,7 +111,7 @@ def _corrections(data: ClusterData) -> Iterator[tuple[tuple[str, int], int]]:
         )
     kinds = (*CONTROLLER_EVENTS, _STACK_START, "stack-stopped", "action-confirmed")
     for events in grouped(
-        timed_between(events_of(data, *kinds), 0, END_OF_TIME), attrgetter("file", "writer")
+        timed_between(events_of(data, *kinds), START_OF_TIME, END_OF_TIME), attrgetter("file", "writer")
     ).values():
         if any(earlier.line > later.line for earlier, later in pairwise(events)):
             in_order = sorted(distinct_events(events), key=lambda event: event.line)
@@ -147,7 +154,7 @@ def _corrections_in_log(data: ClusterData, events: Sequence[TimedEvent]) -> Iter
         if step_us > LOG_LINES_APART and event.kind == _STACK_START:
             yield from _corrections_for_slow_clock(data, before, events[number:])
         elif step_us > LOG_LINES_APART and boot is not None and _is_same_process(events[boot:number], event):
-            earliest = events[boot - 1].time_us if boot else 0
+            earliest = events[boot - 1].time_us if boot else START_OF_TIME
             yield from ((early, max(early.time_us - step_us - 1, earliest)) for early in events[boot:number])
             boot = None
         if event.kind == _STACK_START and (boot is None or before.kind != _STACK_START):

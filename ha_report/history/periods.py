@@ -8,7 +8,7 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, has_time
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, has_time
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.nodes.departures import Departure, departures
 from ha_report.cluster.nodes.signs_of_life import last_sign_of_life, silent_since
@@ -76,13 +76,13 @@ def _results_only_in_cib(data: ClusterData, results: Sequence[Observation], time
     if not recorded:
         return []
     logged = grouped(results, lambda result: (result.resource, result.node))
-    latest = {key: max(known_times(key_results), default=0) for key, key_results in logged.items()}
+    latest = {key: max(known_times(key_results), default=START_OF_TIME) for key, key_results in logged.items()}
     return [
         observation
         for observation in recorded.values()
         if is_later(
             recorded_operation_times(data)[observation.source].earliest_us,
-            latest.get((observation.resource, observation.node), 0) + CLOCK_SKEW,
+            latest.get((observation.resource, observation.node), START_OF_TIME) + CLOCK_SKEW,
         )
     ]
 

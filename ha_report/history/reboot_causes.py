@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import sbd_settings
-from ha_report.cluster.event_lookups import END_OF_TIME, timed_between, written_by
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, timed_between, written_by
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.model.node_system import Panic
 from ha_report.cluster.model.timed_event import TimedEvent
@@ -244,7 +244,7 @@ def _sbd_events(data: ClusterData, node: str) -> list[Event]:
 
 def _final_sbd_reports(data: ClusterData, boot: Boot) -> dict[str, TimedEvent]:
     """Return sbd's first line about each problem that it reported in the last minute before the machine went down."""
-    events = timed_between(_sbd_events(data, boot.node), boot.previous_us, boot.time_us - 1)
+    events = timed_between(_sbd_events(data, boot.node), boot.previous_us or START_OF_TIME, boot.time_us - 1)
     recent = timed_between(events, (boot.last_us or boot.time_us - LONGEST_TOKEN) - LOGGING_AFTER_STOP, boot.time_us)
     sbd_reports = {
         name: event for name, regex in _SBD_MESSAGES.items() for event in reversed(recent) if regex.search(event.text)
@@ -281,7 +281,7 @@ def _clean_shutdown_line(boot: Boot) -> Source | None:
 
 
 def _request_before(data: ClusterData, boot: Boot) -> ShutdownRequest | None:
-    since_us = boot.previous_us
+    since_us = boot.previous_us or START_OF_TIME
     if boot.last_us:
         since_us = max(since_us, boot.last_us - LONGEST_SHUTDOWN)
     request = shutdown_between(data, boot.node, since_us, boot.time_us)
@@ -304,7 +304,7 @@ def shutdown_between(data: ClusterData, node: str, begin_us: int, end_us: int) -
 def with_requester(data: ClusterData, node: str, request: ShutdownRequest) -> ShutdownRequest:
     """Return the shutdown of a machine, or only of its cluster, with who asked for it."""
     boots = boots_by_node(data).get(node, ())
-    booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=0)
+    booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=START_OF_TIME)
     messages = _messages_before(data, node, request, booted_us)
     pattern = _REBOOT_COMMAND if request.of_machine else _CLUSTER_STOP_COMMAND
     requests = [*_shutdown_requests(data, node, booted_us, request.time_us, pattern)]

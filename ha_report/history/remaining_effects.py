@@ -7,6 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
+    START_OF_TIME,
     between,
     distinct_events,
     events_about,
@@ -71,7 +72,10 @@ def is_cleaned_up(data: ClusterData, failure: Failure) -> bool:
 @per_cluster
 def _last_fenced_us(data: ClusterData, node: str | None) -> int:
     """Return when a node was last fenced; 0 if it never was."""
-    return max((fencing.end_us for fencing in fencings(data) if fencing.succeeded and fencing.node == node), default=0)
+    return max(
+        (fencing.end_us for fencing in fencings(data) if fencing.succeeded and fencing.node == node),
+        default=START_OF_TIME,
+    )
 
 
 @per_cluster
@@ -209,7 +213,7 @@ def outside_cluster(data: ClusterData, node: str) -> NodeOutsideCluster | None:
     if is_node_up(data, node) or not (boot or has_stopped_cluster(data, node)):
         return None
     node_events = written_by(data, node, ("stack-started", "stack-stopped", *CONTROLLER_EVENTS))
-    since_us = boot.time_us if boot else 0
+    since_us = boot.time_us if boot else START_OF_TIME
     if any(event.program != "corosync" for event in between(node_events, since_us, END_OF_TIME)):
         return None
     corosync, pacemaker = (unit_of(data, node, f"systemd:{name}") for name in ("corosync", "pacemaker"))

@@ -24,7 +24,7 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
-from ha_report.cluster.time_tolerances import COLLECTION_DURATION, NEW_MEMBERSHIP, ROUND_TRIP, ROUNDING
+from ha_report.cluster.time_tolerances import COLLECTION_DURATION, NEW_MEMBERSHIP, ONE_GATHERING, ROUND_TRIP, ROUNDING
 from ha_report.history.absences import absence_at, absences_of, is_view_of_minority
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.log_times import merge_spans
@@ -174,15 +174,19 @@ def _idle_since(data: ClusterData, resource: str, node: str, begin_us: int) -> i
     was_cleaned = any(event.kind == "resource-cleaned" or event.node == node for event in later)
     if was_cleaned or _absence_spans(data, node).touches(begin_us, END_OF_TIME):
         return END_OF_TIME
-    return 0
+    return START_OF_TIME
 
 
 @per_cluster
 def _last_cib(data: ClusterData) -> ClusterStatus | None:
-    """Return the last CIB, unless it is a scheduler input that is older than a status or a logged result."""
+    """Return the last CIB, unless it is a scheduler input that is older than a status or a logged result.
+
+    An input that was written while the files were being gathered is as good as the CIB that was gathered before it.
+    """
     all_statuses = statuses(data)
     cib = next((status for status in reversed(all_statuses) if status.is_cib), None)
-    if cib is None or cib.snapshot.input_name is None:
+    gathered = (status for status in all_statuses if status.is_cib and status.snapshot.input_name is None)
+    if cib is None or any(cib.order_us - status.order_us <= ONE_GATHERING for status in gathered):
         return cib
     later = between(events_of(data, "operation-result", "stack-started"), cib.order_us + ROUND_TRIP, END_OF_TIME)
     if not later and all_statuses[-1].order_us - cib.order_us <= ROUND_TRIP:
@@ -217,7 +221,7 @@ def _operation_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
 def _operation_times(data: ClusterData, node: str) -> Iterator[SpanUs]:
     """Yield when a node started, stopped, promoted or demoted something."""
     requested: dict[tuple[str | None, str | None], int] = {}
-    for event in timed_between(written_by(data, node, _OPERATION_KINDS), 0, END_OF_TIME - 1):
+    for event in timed_between(written_by(data, node, _OPERATION_KINDS), START_OF_TIME, END_OF_TIME - 1):
         key, time_us = (event.base_resource, event.operation), event.time_us
         if event.operation in ("monitor", "probe"):
             continue
@@ -318,13 +322,15 @@ def _spans_with_logged_dc(data: ClusterData) -> list[SpanUs]:
 
 def _dc_or_election_times(data: ClusterData, node: str) -> Iterator[SpanUs]:
     """Yield when a node was the DC by its own log, or took part in an election."""
-    events = between(written_by(data, node, ("controller-state", "dc-set", *_DC_ONLY_KINDS)), 0, END_OF_TIME - 1)
+    events = between(
+        written_by(data, node, ("controller-state", "dc-set", *_DC_ONLY_KINDS)), START_OF_TIME, END_OF_TIME - 1
+    )
     changes = [(time_or_end(event), _shows_dc_or_election(event)) for event in events]
     for absence in absences_of(data, node):
         left_us = absence.noticed_us if absence.observers else absence.begin.earliest_us
         changes.append((left_us or END_OF_TIME, False))
     was_dc_at_start = events and events[0].kind != "dc-takeover" and events[0].value != "S_ELECTION" and changes[0][1]
-    since_us = 0 if was_dc_at_start else None
+    since_us = START_OF_TIME if was_dc_at_start else None
     for time_us, is_in_charge in sorted(changes, key=itemgetter(0)):
         if is_in_charge and since_us is None:
             since_us = time_us

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from ha_report.cluster.clocks.steps import STEADY, Stopwatch
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.facts.model import Fact
@@ -19,6 +20,7 @@ class ServiceOutage(NamedTuple):
     length: Bounds  # up to the end of the files; no upper bound if it is not over
     elapsed: Bounds  # the same, but one that is not over counts as ending with the files
     includes_planned_stop: bool = False  # see `with_planned_stop()`
+    stopwatch: Stopwatch = STEADY  # measures any part of it
 
 
 class Incident(NamedTuple):

@@ -112,18 +112,29 @@ def _downtimes_in(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> d
     """
     certain = TimeIndex(merge_spans(_certain_spans(outage)), lambda span: span)
     left_us = outage.length.earliest_us or 0
+    watch, most = outage.stopwatch, _longest_lengths(stretches, outage)
     least = {}
     for part in stretches:
         spans = certain.overlapping(part.begin_us, part.end_us)
-        least[part] = min(left_us, sum(min(end, part.end_us) - max(begin, part.begin_us) for begin, end in spans))
+        down_us = sum(watch.least_us(max(begin, part.begin_us), min(end, part.end_us)) for begin, end in spans)
+        least[part] = min(left_us, down_us, most[part])
         left_us -= least[part]
     # The rest lies between a failed monitor and the stop that proves the outage.
     for part in stretches:
         since_us = last_of(part.begin_us, outage.begin.latest_us)
-        added_us = min(left_us, max(part.end_us - since_us - least[part], 0))
+        added_us = min(left_us, max(most[part] - watch.least_us(part.begin_us, since_us) - least[part], 0))
         least[part] += added_us
         left_us -= added_us
-    return {part: Bounds(least_us, part.length_us) for part, least_us in least.items()}
+    return {part: Bounds(least_us, most[part]) for part, least_us in least.items()}
+
+
+def _longest_lengths(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> dict[PhaseStretch, int]:
+    """Measure each stretch from the outage's beginning, so that a step of the clock counts in only one of them."""
+    lengths, reached_us = {}, 0
+    for part in stretches:
+        elapsed_us = outage.stopwatch.most_us(stretches[0].begin_us, part.end_us)
+        lengths[part], reached_us = elapsed_us - reached_us, elapsed_us
+    return lengths
 
 
 def _certain_spans(outage: ServiceOutage) -> Iterator[tuple[int, int]]:
@@ -202,7 +213,8 @@ def _operations(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us:
             else:
                 kind = _KIND_BY_OPERATION[event.operation]
                 requested_us = requested.pop(key, event.time_us)
-                yield PhaseStretch(kind, requested_us, event.time_us, event, event.time_us - requested_us)
+                took_us = outage.stopwatch.least_us(requested_us, event.time_us)
+                yield PhaseStretch(kind, requested_us, event.time_us, event, took_us)
 
 
 @per_cluster
@@ -229,9 +241,10 @@ def _in_sequence(
 
 def _is_wait(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us: int) -> bool:
     """Say whether a pause is more than the scheduler's: it is long, or lasted until an obstacle was lifted."""
-    if end_us - begin_us > ONE_SCHEDULER_RUN:
+    pause_us = outage.stopwatch.least_us(begin_us, end_us)
+    if pause_us > ONE_SCHEDULER_RUN:
         return True
-    obstacles = obstacles_during(data, outage, (begin_us, end_us)) if end_us - begin_us > CLOCK_SKEW else []
+    obstacles = obstacles_during(data, outage, (begin_us, end_us)) if pause_us > CLOCK_SKEW else []
     return any(fact.span[1] <= end_us for fact in obstacles)
 
 

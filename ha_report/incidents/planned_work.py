@@ -3,7 +3,7 @@
 from ha_report.cluster.changes.model import CONFIGURATION_KINDS, RULE
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
-from ha_report.cluster.event_lookups import TimeIndex
+from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ORDERLY_STOP, ROUNDING, SETTLED
 from ha_report.facts.all_facts import facts_during, facts_of
@@ -38,7 +38,7 @@ def first_shutdowns(data: ClusterData) -> dict[Fact, Fact]:
     return {shutdown: run[0] for run in in_runs(shutdowns, is_together) for shutdown in run}
 
 
-def request_before(data: ClusterData, stop: Fact, since_us: int = 0) -> Fact | None:
+def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME) -> Fact | None:
     """Return the request behind an outage or a failed stop, if it was made after `since_us`.
 
     That is the change that aborted the transition.  Without that record, it is the last request that fits in time.

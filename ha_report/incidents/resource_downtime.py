@@ -14,6 +14,7 @@ from ha_report.history.run_intervals import RunInterval
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.service_downtime import since_failed_check
 from ha_report.results.downtime_row import DowntimeRow
+from ha_report.times import SECOND
 
 
 def downtime_rows(data: ClusterData) -> list[DowntimeRow]:
@@ -45,7 +46,7 @@ def _rows_of(
             continue
         end_us = outage.end.time_us if outage.end in starts else outage.end.earliest_us
         if end_us is not None and end_us > begin_us:
-            yield DowntimeRow(name, begin_us, end_us)
+            yield DowntimeRow(name, begin_us, end_us, outage.stopwatch.least_us(begin_us, end_us) / SECOND)
 
 
 def _begin_us(begin: Bounds, run_ends: Sequence[int]) -> int | None:

@@ -2,9 +2,10 @@
 
 from collections.abc import Sequence
 
+from ha_report.cluster.clocks.steps import joint_stopwatch
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources, parents_of, resource_of
-from ha_report.cluster.event_lookups import between, events_about
+from ha_report.cluster.event_lookups import START_OF_TIME, between, events_about
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
@@ -47,6 +48,7 @@ def with_planned_stop(data: ClusterData, outage: ServiceOutage) -> ServiceOutage
     # The parts that were enabled with it; one that stays disabled may have been so for months.
     stops = [fact for fact in planned.facts if stop.span[1] <= fact.span[1] <= end_us and fact.end]
     whole = spanning_outage(interruptions(stops)[0])._replace(end=outage.end)
+    whole = whole._replace(stopwatch=joint_stopwatch([whole.stopwatch, outage.stopwatch]))
     extended = _service_outage(data, outage.service, [*stops, *outage.facts], whole)
     return extended._replace(includes_planned_stop=True)
 
@@ -104,7 +106,13 @@ def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whol
     if whole.lasts and begin.earliest_us == onset_us(begin):
         elapsed = Bounds(least_us, whole._replace(end=at(data.window_us[1])).length.latest_us)
     return ServiceOutage(
-        service=service, facts=tuple(facts), begin=begin, end=whole.end, length=length, elapsed=elapsed
+        service=service,
+        facts=tuple(facts),
+        begin=begin,
+        end=whole.end,
+        length=length,
+        elapsed=elapsed,
+        stopwatch=whole.stopwatch,
     )
 
 
@@ -133,7 +141,7 @@ def _promotes_several(data: ClusterData, name: str) -> bool:
 
 def _created_us(data: ClusterData, outage: Fact) -> int | None:
     """Return when the resource of an outage had been added, if the logs show it: it was not down before."""
-    added = between(events_about(data, [str(outage.resource)], "resource-added"), 0, order_of(outage))
+    added = between(events_about(data, [str(outage.resource)], "resource-added"), START_OF_TIME, order_of(outage))
     return added[0].time_us if added else None
 
 

@@ -12,6 +12,7 @@ class DowntimeRow(NamedTuple):
     resource: str
     begin_us: int
     end_us: int | None  # None: it is still down at the end of the files
+    seconds: float | None = None  # its length, which allows for steps of the clock
 
     @property
     def begin(self) -> datetime | None:

@@ -12,6 +12,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
+from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
 from ha_report.cluster.time_tolerances import COMMAND_ENDS_INSTANCE, INSTANCE_END_NOTICED
 from ha_report.facts.all_facts import facts_during
@@ -112,7 +113,9 @@ def first_end(data: ClusterData, trouble: Trouble) -> InstanceEnd | None:
     own_commands = (each for each in commands if not _is_for_other_system(instance, each))
     starts = [each.message for each in own_commands if re.search(instance.start_command, each.command)]
     starts += filter(_is_start_request, logs.traces)
-    started_us = max((start.time_us for start in starts if start.time_us + SECOND <= trouble.time_us), default=0)
+    started_us = max(
+        (start.time_us for start in starts if start.time_us + SECOND <= trouble.time_us), default=START_OF_TIME
+    )
     ends = [
         *_ends_by_command(instance, commands),
         *_ends_in_system_log(instance, logs.system),

@@ -217,8 +217,12 @@ def _fencing_outages(state: ServiceState) -> list[Outage]:
 
 def downtime_entry(gap: DowntimeRow) -> dict[str, Any]:
     """Return when a resource ran nowhere."""
-    seconds = None if gap.end_us is None else (gap.end_us - gap.begin_us) / SECOND
-    return {"resource": gap.resource, "from": iso_or_none(gap.begin), "to": iso_or_none(gap.end), "seconds": seconds}
+    return {
+        "resource": gap.resource,
+        "from": iso_or_none(gap.begin),
+        "to": iso_or_none(gap.end),
+        "seconds": gap.seconds,
+    }
 
 
 def resource_entry(resource: ResourceState, counts: CountsByResource) -> dict[str, Any]:

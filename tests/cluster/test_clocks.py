@@ -10,7 +10,11 @@ from click.testing import CliRunner
 from ha_report.cluster.nodes.metric_series import all_metrics
 from ha_report.cluster.nodes.recorder_lines import records_of
 from ha_report.commands.main import main
+from ha_report.content.incident_list.availability import availability_of
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.model import total_length
+from ha_report.incidents.outage_phases import phases_of
+from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.times import SECOND, instant
 from tests.support.cluster_data import copied, data_of
 from tests.support.paths import ROOT
@@ -85,6 +89,45 @@ def test_a_step_of_the_clock_is_named_unless_it_follows_a_boot(tmp_path, before,
         f"2026-05-04T10:03:00Z red {FAILED}\n"
     )
     assert ("stepped by +90 s" in run("list", tmp_path)) is is_named
+
+
+def step_clock(folder, seconds):
+    """Step a node's clock in the middle of the second outage."""
+    journal = folder / "journal.log"
+    lines = journal.read_text().splitlines(keepends=True)
+    step = (
+        f"2026-12-28T13:56:50.000000+0000 {folder.name} chronyd[7]: System clock was stepped by {seconds}.0 seconds\n"
+    )
+    lines.insert(next(index for index, line in enumerate(lines) if line > step), step)
+    journal.write_text("".join(lines))
+    shift_clock(folder, seconds, since="13:56:50")
+
+
+def figures(folder):
+    """Return the length of the last outage, its phases, the total downtimes, and the rows of the JSON."""
+    with data_of(folder) as data:
+        incident = incidents_of(data)[-1]
+        phases = {phase.kind: phase.length for phase in phases_of(data, incident, incident.main_outage)}
+        totals = [row.downtime for row in availability_of(data, data.window_us)]
+        return incident.main_outage.length, phases, totals, [row.seconds for row in downtime_rows(data)]
+
+
+@pytest.mark.parametrize("seconds", [300, -30])
+def test_a_step_of_all_clocks_changes_no_downtime_and_no_phase(morning, seconds):
+    expected = figures(morning)
+    for node in ("node01", "node02"):
+        step_clock(morning / node, seconds)
+    assert figures(morning) == expected
+
+
+@pytest.mark.parametrize(("nodes", "seconds"), [(["node02"], 20), (["node01", "node02"], -60)])
+def test_a_step_that_may_not_count_widens_the_downtime_and_the_phases_still_fill_it(morning, nodes, seconds):
+    real, *_ = figures(morning)
+    for node in nodes:
+        step_clock(morning / node, seconds)
+    length, phases, *_ = figures(morning)
+    assert length.earliest_us <= real.earliest_us <= real.latest_us <= length.latest_us
+    assert total_length(phases.values()) == length
 
 
 def test_times_on_both_sides_of_a_change_to_summer_time_are_those_of_the_log(tmp_path):

@@ -50,7 +50,9 @@ def changes_of(data: ClusterData) -> tuple[Change, ...]:
     cib_changes, first_resources_us = configuration_changes(data)
     constraint_edit_times = {change.subject: change.time_us for change in cib_changes if change.kind == CONSTRAINT}
     dates = [
-        change for change in rule_date_changes(data) if change.time_us > constraint_edit_times.get(change.subject, 0)
+        change
+        for change in rule_date_changes(data)
+        if change.time_us > constraint_edit_times.get(change.subject, START_OF_TIME)
     ]
     named = (_with_node_name(data, change) for change in cib_changes)
     changes = [*named, *ticket_changes(data), *dates, *node_changes(data)]

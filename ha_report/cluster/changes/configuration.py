@@ -10,6 +10,7 @@ from ha_report.cluster.changes.model import ADDED, RESOURCE, SETTING, Change
 from ha_report.cluster.changes.revisions import SavedCib, saved_configurations
 from ha_report.cluster.changes.tree import Tree
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.time_tolerances import INPUT_BEHIND_DIFF
 from ha_report.files.safe_regex import lazy_compile
 
@@ -63,7 +64,7 @@ class _ConfigurationTracker:
         self._tree = Tree(self._first_cib[1])
         self._epoch, self._time_us = -1, 0
         self._missed_epochs = 0  # epochs without a diff since the last whole CIB
-        self._last_cib_us = 0  # when the last whole CIB was last seen
+        self._last_cib_us = START_OF_TIME  # when the last whole CIB was last seen
         self._is_new_cluster = False
         self.first_resources_us: int | None = None
 

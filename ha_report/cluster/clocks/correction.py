@@ -5,19 +5,15 @@ from dataclasses import replace
 from typing import Any, TypeVar
 
 from ha_report.cluster.clocks.skew import ClockSkew, clock_skews
+from ha_report.cluster.clocks.steps import steps_in_running_cluster
 from ha_report.cluster.cluster_data import Readings
-from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import MachineFacts
 from ha_report.cluster.model.core import Event, InputFile, OperationRecord, Snapshot
-from ha_report.cluster.time_order import untimed_first
-from ha_report.cluster.time_tolerances import CLOCKS_DIFFER_S
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
 
 _Row = TypeVar("_Row", bound=tuple[Any, ...])
 _Shifts = Mapping[str | None, int]  # microseconds to add, by node
-_CLUSTER_DOWN = frozenset({"booted", "stack-stopped"})
-_CLUSTER_UP = frozenset({"operation-result", "controller-state", "membership"})
 _MAX_STEPS = 3  # the latest ones are named
 
 
@@ -114,27 +110,10 @@ def _skew_caveat(skew: ClockSkew) -> str:
 
 
 def _step_caveats(events: Sequence[Event]) -> Iterator[str]:
-    for time_us, node, step_s in sorted(_steps_in_running_cluster(events))[-_MAX_STEPS:]:
+    for time_us, node, size_us in sorted(steps_in_running_cluster(events))[-_MAX_STEPS:]:
         yield Phrase(
-            "the clock on {node} was stepped by {seconds} s at {time}, so durations across that time are off by as much",
+            "the clock on {node} was stepped by {seconds} s at {time}; downtimes allow for this, other durations do not",
             node=node,
-            seconds=f"{step_s:+.0f}",
+            seconds=f"{size_us / SECOND:+.0f}",
             time=TimeWord(time_us, dated=True),
         )
-
-
-def _steps_in_running_cluster(events: Sequence[Event]) -> Iterator[tuple[int, str, float]]:
-    """Yield the time, node and size of each large step, except the usual one between a boot and the cluster's start."""
-    steps = [event for event in events if event.kind == "clock-stepped"]
-    if not steps:
-        return
-    states = [event for event in events if event.kind in _CLUSTER_UP or event.kind in _CLUSTER_DOWN]
-    for node, node_events in grouped(sorted([*states, *steps], key=untimed_first), lambda event: event.writer).items():
-        is_running, previous = False, None
-        for event in node_events:
-            if event.kind != "clock-stepped":
-                is_running = event.kind in _CLUSTER_UP
-            elif is_running and node and event.time_us is not None and event.value != previous:
-                previous, step_s = event.value, float(event.value_text)
-                if abs(step_s) >= CLOCKS_DIFFER_S:
-                    yield event.time_us, node, step_s

@@ -41,7 +41,7 @@ class Boot(NamedTuple):
     time_us: int
     source: Source
     kernel: str | None
-    previous_us: int = 0  # time of the previous boot; 0 if the files do not show it
+    previous_us: int | None = None  # time of the previous boot, if the files show it
     last_us: int | None = None  # time of the last line before the boot
     tail: tuple[Evidence, ...] = ()  # the lines that precede the boot in the same log
     until_us: int = START_OF_TIME  # until when the machine is known to have stayed up
@@ -79,7 +79,7 @@ def _node_boots(data: ClusterData, node: str) -> list[Boot]:
     starts = sorted(_boot_reports(data, node, journal_boots), key=lambda start: start.time_us)
     boots: list[Boot] = []
     for reports in in_runs(starts, _is_same_boot):
-        previous_us = boots[-1].time_us if boots else 0
+        previous_us = boots[-1].time_us if boots else None
         with_tails = [_with_tail(data, start._replace(previous_us=previous_us)) for start in reports]
         boot = max(with_tails, key=lambda report: (bool(report.tail), report.kernel is not None))
         boot = boot._replace(
@@ -109,9 +109,9 @@ def _is_listed_again(earlier: ListedBoot, row: ListedBoot) -> bool:
 def _boot_reports(data: ClusterData, node: str, journal_boots: list[ListedBoot]) -> Iterator[Boot]:
     """Yield a Boot for each line that shows one.  Several lines can show the same boot."""
     kernel_starts, journal_starts = (written_by(data, node, (kind,)) for kind in ("booted", "journal-started"))
-    boot_events = timed_between(kernel_starts, 0, END_OF_TIME)
+    boot_events = timed_between(kernel_starts, START_OF_TIME, END_OF_TIME)
     if not boot_events:
-        for stop in timed_between(written_by(data, node, ("machine-stopping",)), 0, END_OF_TIME):
+        for stop in timed_between(written_by(data, node, ("machine-stopping",)), START_OF_TIME, END_OF_TIME):
             boot_events += timed_between(journal_starts, stop.time_us, END_OF_TIME)[:1]
     begin_us, end_us = _logged_since_us(data), data.window_us[1]
     for before, row in zip([None, *journal_boots], journal_boots, strict=False):

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
+    START_OF_TIME,
     between,
     distinct_events,
     events_of,
@@ -62,7 +63,7 @@ class Departure(NamedTuple):
     reports: tuple[TimedEvent, ...]  # the other nodes' lines about its departure
     proof: tuple[TimedEvent, ...]  # the lines that prove `kind`
     back_us: int | None  # when it was seen again
-    since_us: int = 0  # when the node last joined; older lines belong to an earlier absence
+    since_us: int = START_OF_TIME  # when the node last joined; older lines belong to an earlier absence
 
 
 @per_cluster

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, resource_of
 from ha_report.cluster.event_lookups import (
+    START_OF_TIME,
     distinct_events,
     events_of,
     has_time,
@@ -108,13 +109,13 @@ def _is_from_connected_new_dc(data: ClusterData, report: TimedEvent) -> bool:
     states = timed_between(written_by(data, report.writer, ("controller-state",)), time_us - ONE_MOMENT, time_us)
     if not any("-> S_INTEGRATION" in state.text for state in states):
         return False
-    results = reversed(timed_between(results_of(data, str(report.node)), 0, time_us + ONE_MOMENT))
+    results = reversed(timed_between(results_of(data, str(report.node)), START_OF_TIME, time_us + ONE_MOMENT))
     last = next((result for result in results if result.node == report.writer), None)
     return last is not None and last.rc == OcfRc.OK and last.operation in ("start", "migrate_from", "monitor")
 
 
 def _states_from_connection(data: ClusterData, node: str) -> Iterator[TimedEvent]:
-    started_us = 0
+    started_us = START_OF_TIME
     for result in distinct_events(results_of(data, node)):
         if result.kind != "operation-result" or not has_time(result) or result.status in (CANCELLED, PENDING):
             continue

@@ -8,7 +8,7 @@ operation that was started last for a resource of that agent.  From resource-age
 
 from collections.abc import Mapping, Sequence
 
-from ha_report.cluster.event_lookups import between, has_time, time_or_end
+from ha_report.cluster.event_lookups import START_OF_TIME, between, has_time, time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
@@ -54,4 +54,4 @@ def _last_started_run(runs: list[TimedEvent], event: TimedEvent) -> TimedEvent |
     """Return the run that was started last before the event: by the order of lines in one file, else by time."""
     if earlier_runs := [run for run in runs if run.file == event.file and run.line < event.line]:
         return max(earlier_runs, key=lambda run: run.line)
-    return max(between(runs, 0, event.time_us), key=time_or_end, default=None)
+    return max(between(runs, START_OF_TIME, event.time_us), key=time_or_end, default=None)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import between, events_of, logged_by, results_of
+from ha_report.cluster.event_lookups import START_OF_TIME, between, events_of, logged_by, results_of
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.operations.failed_and_healthy_periods import period_of
@@ -41,5 +41,5 @@ def results_before(data: ClusterData, failure: Failure) -> Iterator[Event]:
     """
     if failure.time_us is not None:
         second = failure.time_us - failure.time_us % SECOND
-        before = between(results_of(data, failure.resource), 0, failure.time_us - 1)
+        before = between(results_of(data, failure.resource), START_OF_TIME, failure.time_us - 1)
         yield from (event for event in reversed(before) if event.node == failure.node and event.time_us != second)

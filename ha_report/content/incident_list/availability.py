@@ -10,7 +10,7 @@ from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import service_of, services_of
-from ha_report.incidents.model import Incident
+from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.incidents.service_downtime import service_outages, services_without_downtime
 from ha_report.incidents.unseen_time import unseen_us
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
@@ -84,23 +84,25 @@ def _totals(incidents: Sequence[Incident], names: list[str], period: tuple[int, 
     import pandas as pd  # noqa: PLC0415 - the single file and the web page have none
 
     rows = [
-        (
-            outage.service,
-            position,
-            0 if incident.may_be_planned else outage.length.earliest_us,
-            *outage.begin,
-            *(outage.end or Bounds()),
-        )
+        (outage.service, position, *_downtime_within(incident, outage, period))
         for position, incident in enumerate(incidents)
         for outage in incident.outages
     ]
-    times = ["first_begin", "last_begin", "first_end", "last_end"]
-    frame = pd.DataFrame(rows, columns=["service", "incident", "certain", *times])
-    frame = frame.astype(dict.fromkeys(["certain", *times], float))
-    frame[times] = frame[times].fillna({"first_begin": period[0]}).fillna(period[1]).clip(*period)
-    frame["most"] = (frame["last_end"] - frame["first_begin"]).clip(lower=0)
-    frame["least"] = (frame["first_end"] - frame["last_begin"]).clip(lower=0).clip(upper=frame["certain"])
+    frame = pd.DataFrame(rows, columns=["service", "incident", "least", "most"]).astype({"least": float, "most": float})
     totals = frame.groupby("service").agg({"incident": "nunique", "least": "sum", "most": "sum"})
     totals = totals.reindex(names, fill_value=0).clip(upper=period[1] - period[0]).astype("int64")
     totals = totals.sort_values("most", ascending=False, kind="stable")
     return dict(zip(totals.index, totals.to_numpy().tolist(), strict=True))
+
+
+def _downtime_within(incident: Incident, outage: ServiceOutage, period: tuple[int, int]) -> tuple[int, int]:
+    """Return the least and the most of an outage that lies in a period."""
+
+    def clipped(time_us: int | None) -> int:
+        return period[1] if time_us is None else min(max(time_us, period[0]), period[1])
+
+    begin, end = outage.begin, outage.end or Bounds()
+    least_us = outage.stopwatch.least_us(clipped(begin.latest_us), clipped(end.earliest_us))
+    most_us = outage.stopwatch.most_us(clipped(begin.earliest_us or period[0]), clipped(end.latest_us))
+    certain_us = 0 if incident.may_be_planned else outage.length.earliest_us or 0
+    return min(least_us, certain_us), most_us

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.config.lookups import is_user_service
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.content.postmortem.scope import PostmortemScope
@@ -135,7 +135,7 @@ def is_uninterrupted(scope: PostmortemScope) -> bool:
         state.has_status and running_services(scope) and not state.resources_unknown and has_logs(data)
     )
     kinds = (*OUTAGES, FactKind.FAILED, FactKind.RAN_TWICE, FactKind.SPLIT, FactKind.NO_QUORUM)
-    troubles = facts_during(data, scope.incident.span if scope.incident else (0, END_OF_TIME), *kinds)
+    troubles = facts_during(data, scope.incident.span if scope.incident else (START_OF_TIME, END_OF_TIME), *kinds)
     has_service_trouble = any(
         (fact.resource is None or is_user_service(data, fact.resource)) and fact.how != "disabled" for fact in troubles
     )

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, parameters_of, states_of
-from ha_report.cluster.event_lookups import END_OF_TIME, between, results_of
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, results_of
 from ha_report.cluster.model.core import PROMOTED, OcfRc
 from ha_report.cluster.operations.model import Failure
 from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced
@@ -231,7 +231,7 @@ def _was_promoted(data: ClusterData, failure: Failure) -> bool:
         return True
     changes = [
         event.operation
-        for event in between(results_of(data, failure.resource), 0, failure.time_us or END_OF_TIME)
+        for event in between(results_of(data, failure.resource), START_OF_TIME, failure.time_us or END_OF_TIME)
         if event.node == failure.node and event.operation in ("start", "promote", "demote") and event.rc == OcfRc.OK
     ]
     return changes[-1:] == ["promote"]

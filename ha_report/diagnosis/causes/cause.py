@@ -38,7 +38,7 @@ class ProgramMessage(NamedTuple):
     level: LogLevel
     origin: MessageOrigin
     speaker: str = ""  # the program, or the path of its log
-    time_us: int = 0
+    time_us: int | None = None
     text: str = ""  # the whole line
     hint: str = ""  # what the program added in a line of its own
     is_exit_message: bool = False  # the service wrote it right before it exited with an error

@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.operations.failed_and_healthy_periods import baseline_period
+from ha_report.cluster.time_order import is_before, untimed_first, with_times
 from ha_report.cluster.time_tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.program_messages import messages_in, messages_of, related_messages
@@ -86,7 +87,7 @@ def _unrelated_lines(data: ClusterData, trouble: Trouble, lines: list[ProgramMes
     """Return the lines to rank last: the service kept running after them, or a similarly named program wrote them."""
     end = service_end(data, trouble)
     service_lines = [line for line in lines if line.origin is MessageOrigin.SERVICE and line.level < LogLevel.FATAL]
-    early = (line for line in service_lines if end and line.time_us < end.time_us - TIMEOUT_REACTION)
+    early = (line for line in service_lines if end and is_before(line, end.time_us - TIMEOUT_REACTION))
     return {
         *early,
         *(line for line in service_lines if _is_from_similar_name(trouble, line) or _NON_FATAL.search(line.words)),
@@ -107,8 +108,8 @@ def _exit_message(data: ClusterData, trouble: Trouble) -> list[ProgramMessage]:
     service_lines = (line for line in messages_of(data, trouble) if line.origin is MessageOrigin.SERVICE)
     last = [
         line._replace(is_exit_message=True)
-        for line in service_lines
-        if line.speaker not in ("", "systemd") and abs(line.time_us - end.time_us) <= SECOND and " " in line.words
+        for time_us, line in with_times(service_lines)
+        if line.speaker not in ("", "systemd") and abs(time_us - end.time_us) <= SECOND and " " in line.words
         if not (reports_success(line.words) or _GENERIC_EXIT.match(line.words) or _is_from_similar_name(trouble, line))
         if not _usual_among(data, trouble, [line])
     ]
@@ -189,7 +190,7 @@ def _lead_sort_key(line: ProgramMessage, demoted_lines: set[ProgramMessage]) -> 
         line.origin,
         not names_reason,
         not (names_reason and line.level is LogLevel.FATAL),
-        line.time_us,
+        untimed_first(line),
     )
 
 
@@ -206,7 +207,7 @@ def irrelevant_messages(data: ClusterData, trouble: Trouble) -> set[str]:
     progress = last_progress(data, trouble) if trouble.timed_out else None
     survived_lines = {
         *_lines_followed_by_success(lines),
-        *(line for line in lines if progress and line.time_us < progress.time_us),
+        *(line for line in lines if progress and untimed_first(line) < untimed_first(progress)),
     }
     remaining = {without_varying_numbers(line.words) for line in lines if line not in survived_lines}
     return _usual_among(data, trouble, lines) | (
@@ -238,7 +239,7 @@ def has_given_up(data: ClusterData, trouble: Trouble) -> bool:
         if line.origin <= MessageOrigin.AGENT and line.clarity is Clarity.REASON and not _NOT_READY.search(line.words)
     ]
     progress = last_progress(data, trouble)
-    return any(progress is None or line.time_us >= progress.time_us for line in reasons)
+    return any(progress is None or untimed_first(line) >= untimed_first(progress) for line in reasons)
 
 
 def is_stuck(data: ClusterData, trouble: Trouble) -> bool:
@@ -265,13 +266,13 @@ def last_progress(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:
         for line in messages_in(data, trouble, trouble.node, period)  # the passage lacks the repeats
         if line.origin is MessageOrigin.SERVICE and line.speaker != "systemd"
     ]
-    early = {without_varying_numbers(line.words) for line in lines if line.time_us < middle_us}
+    early = {without_varying_numbers(line.words) for line in lines if is_before(line, middle_us)}
     progress_lines = [
         line
-        for line in lines
-        if middle_us <= line.time_us <= period.end_us - TIMEOUT_REACTION
+        for time_us, line in with_times(lines)
+        if middle_us <= time_us <= period.end_us - TIMEOUT_REACTION
         and line.level < LogLevel.ERROR
         and line.clarity is Clarity.NOTHING
         and (reports_progress(line.words) or without_varying_numbers(line.words) not in early)
     ]
-    return max(reversed(progress_lines), key=lambda line: line.time_us, default=None)
+    return max(reversed(progress_lines), key=untimed_first, default=None)

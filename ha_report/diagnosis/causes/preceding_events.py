@@ -4,6 +4,7 @@ import posixpath
 from bisect import bisect_left, bisect_right
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.drbd_status import STANDALONE, drbd_connections
 from ha_report.cluster.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
@@ -106,7 +107,7 @@ def onset_of(data: ClusterData, resource: str, failed_us: int) -> int:
     """Return when a resource first failed since it last worked.  What people did after that was an attempt to repair it."""
     starts, failures = _starts_and_failures(data, resource)
     index = bisect_left(starts, failed_us)
-    previous_start_us = starts[index - 1] if index else 0
+    previous_start_us = starts[index - 1] if index else START_OF_TIME
     first = bisect_right(failures, previous_start_us)
     return min([*failures[first : first + 1], failed_us])
 

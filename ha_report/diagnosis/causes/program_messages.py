@@ -7,7 +7,7 @@ from itertools import groupby
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.config.service_names import matches_program_name, service_names
-from ha_report.cluster.event_lookups import START_OF_TIME, between, events_of
+from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.unit_setup import optional_commands
 from ha_report.cluster.operations.agent_log import agent_line_message, agent_lines_before_result
@@ -19,6 +19,7 @@ from ha_report.cluster.operations.folded_failures import (
     is_noise,
     is_result_logged,
 )
+from ha_report.cluster.time_order import is_before
 from ha_report.cluster.time_tolerances import PROGRAM_CLOCKS_S
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.pasted_lines import (
@@ -101,12 +102,12 @@ def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage
     said = [message for message in evidence_on(data, trouble).said if message.program not in ignored]
     output = _start_output(data, trouble, trouble.node, trouble.period)
     own = [message for message in said if not message.resource] or evidence_on(data, trouble).log_ends
-    passage = _merge_multiline(line for message in own for line in _lines_of(message, trouble.period))
+    passage = _merge_multiline(line for message in own for line in _lines_of(message))
     if not passage:  # a log that was given as a file of its own, or whose clock is a second behind
         passage = [
             line
             for line in _own_log_messages(data, trouble, trouble.node, trouble.period)
-            if line.time_us < trouble.period.begin_us
+            if is_before(line, trouble.period.begin_us)
             or (line.source and not line.source.file.endswith(SERVICE_LOGS_FILE))
         ]
     others = [line for line in others if line.origin is not MessageOrigin.SERVICE or line.speaker == "systemd"]
@@ -114,12 +115,11 @@ def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage
 
 
 def _lines_of(
-    message: LogMessage, period: TimeRange, origin: MessageOrigin = MessageOrigin.SERVICE
+    message: LogMessage, origin: MessageOrigin = MessageOrigin.SERVICE
 ) -> Iterator[tuple[ProgramMessage, str]]:
     speaker = message.origin if message.origin and message.origin.startswith("/") else message.program or ""
-    time_us = (message.time_us or period.end_us) // SECOND * SECOND
     for line, text in message.line_texts:
-        said = _program_message(line, text, origin, speaker, time_us)._replace(logged=message)
+        said = _program_message(line, text, origin, speaker, message.second_us)._replace(logged=message)
         if origin is MessageOrigin.BYSTANDER:
             said = said._replace(words=said.words.removeprefix(f"{speaker}: "))
         if said.level is LogLevel.NONE and message.level and speaker not in CLUSTER_DAEMONS:
@@ -152,7 +152,7 @@ def messages_in(data: ClusterData, trouble: Trouble, node: str | None, period: T
 
 def _own_log_messages(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
     logged = in_own_logs(data, trouble, node, period._replace(begin_us=period.begin_us - SECOND))
-    return _merge_multiline(line for message in logged for line in _lines_of(message, period))
+    return _merge_multiline(line for message in logged for line in _lines_of(message))
 
 
 @per_cluster
@@ -174,7 +174,7 @@ def related_messages(
     for message in system_messages(data, node, period, is_wanted):
         origin = _origin(data, names, message.program, message.text) if message.program else None
         if origin is not None and not message.resource:
-            lines += _lines_of(message, period, origin)
+            lines += _lines_of(message, origin)
     return _merge_multiline(lines)
 
 
@@ -224,7 +224,7 @@ def _reasons_before_vague_error(data: ClusterData, trouble: Trouble) -> Iterator
 
 
 def _program_message(
-    line: Evidence, message: str, origin: MessageOrigin, speaker: str = "", time_us: int = 0
+    line: Evidence, message: str, origin: MessageOrigin, speaker: str = "", time_us: int | None = None
 ) -> ProgramMessage:
     source = Source(line.file, line.line)
     return ProgramMessage(
@@ -248,7 +248,7 @@ def _agent_messages(events: Iterable[Event]) -> list[ProgramMessage]:
         level = level_of(text)
         if event.kind == "agent-output" and level is LogLevel.NONE and not is_complaint(words):
             level = LogLevel.LOW
-        time_us = (event.time_us or START_OF_TIME) // SECOND * SECOND
+        time_us = None if event.time_us is None else event.time_us // SECOND * SECOND
         messages.append(
             ProgramMessage(
                 Source(event.file, event.line), words, level, MessageOrigin.AGENT, time_us=time_us, text=event.text
@@ -278,9 +278,7 @@ def _lines_above(data: ClusterData, trouble: Trouble) -> Iterator[ProgramMessage
         is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S)
         if is_near and (fields.program is None or matches_program_name(fields.program.lower(), trouble.speakers)):
             origin = MessageOrigin.SERVICE if fields.program else MessageOrigin.PASTE
-            message = _program_message(
-                line, fields.message, origin, fields.program or "", trouble.time_us or START_OF_TIME
-            )
+            message = _program_message(line, fields.message, origin, fields.program or "", trouble.time_us)
             # Some daemons write no level to the system log.
             if message.level is LogLevel.NONE and is_complaint(message.words):
                 message = message._replace(level=LogLevel.ERROR)
@@ -299,7 +297,7 @@ def _collected_errors(data: ClusterData, trouble: Trouble, logged: list[ProgramM
         ):
             continue  # the passage has it, unless it is routine or of another attempt
         text = fields.message if is_from_journal else line.text
-        error = _program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or START_OF_TIME)
+        error = _program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us)
         messages.append((error._replace(logged=message), text))
     error_sources = {line.source for line, text in messages if clarity(text) >= Clarity.TROUBLE}
     yield from (line for line in _merge_multiline(messages) if line.source in error_sources)

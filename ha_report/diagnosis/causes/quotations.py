@@ -10,6 +10,7 @@ from ha_report.cluster.model.core import Source, has_name
 from ha_report.cluster.nodes.ended_units import failed_unit_events
 from ha_report.cluster.operations.failure_wording import reported_reason
 from ha_report.cluster.operations.folded_failures import agent_message, result_lines
+from ha_report.cluster.time_order import untimed_first
 from ha_report.diagnosis.causes.cause import Cause, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.deciding_line import has_given_up, leads_of
 from ha_report.diagnosis.causes.pasted_lines import pasted_lines
@@ -69,7 +70,7 @@ def _leads_to_quote(trouble: Trouble, known: Cause, leads: Sequence[ProgramMessa
         return ()
     lead, later = leads[0], [line for line in leads[1:] if line.origin is MessageOrigin.SERVICE]
     if lead.origin is MessageOrigin.SERVICE and lead.level is not LogLevel.FATAL and later:
-        return lead, max(later, key=lambda line: (line.level, line.time_us, line.source or ()))
+        return lead, max(later, key=lambda line: (line.level, untimed_first(line), line.source or ()))
     return (lead,)
 
 

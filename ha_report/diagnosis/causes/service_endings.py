@@ -8,6 +8,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.cluster.time_order import with_times
 from ha_report.diagnosis.causes.cause import Cause, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.files.safe_regex import lazy_compile
@@ -88,8 +89,8 @@ def shutdown_request_line(data: ClusterData, trouble: Trouble) -> ProgramMessage
     return next(
         (
             line
-            for line in service_lines
-            if line.time_us + SECOND <= trouble.time_us and _SHUTDOWN_REQUEST.search(line.words)
+            for time_us, line in with_times(service_lines)
+            if time_us + SECOND <= trouble.time_us and _SHUTDOWN_REQUEST.search(line.words)
         ),
         None,
     )

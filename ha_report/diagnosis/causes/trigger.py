@@ -12,7 +12,7 @@ from typing import NamedTuple
 from ha_report.cluster.changes.model import FILE, PACKAGE, Change
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import VENDOR_AGENTS
-from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.event_lookups import START_OF_TIME, quotes
 from ha_report.cluster.model.core import OcfRc, Source, has_name
 from ha_report.cluster.nodes.node_lookups import listener_on
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
@@ -136,7 +136,7 @@ def _activities_since_last_success(data: ClusterData, trouble: Trouble, *, looks
     onset_us = onset_of(data, resource, trouble.time_us)
     since_us = trouble.period.begin_us
     if runs and looks_far_back:
-        first_us = runs[0].begin_us if runs[0].first.is_exact else 0
+        first_us = runs[0].begin_us if runs[0].first.is_exact else START_OF_TIME
         since_us = last_good_start(data, resource, node, onset_us) or first_us
     activities = activities_before(data, node, trouble.time_us, since_us)
     return [activity for activity in activities if since_us - since_us % SECOND <= activity.begin_us <= onset_us]

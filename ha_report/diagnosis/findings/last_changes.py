@@ -67,7 +67,7 @@ def _can_follow_change(finding: Finding) -> bool:
 def _period(data: ClusterData, finding: Finding) -> tuple[int, int]:
     """Return when a change can have led to a finding: for a resource, since its last good start."""
     if finding.time is None:
-        return 0, END_OF_TIME
+        return START_OF_TIME, END_OF_TIME
     end_us = microseconds(finding.time)
     if finding.resource is None:
         return end_us - RECENT_CHANGE, end_us

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes, parameters_of, stack_facts
-from ha_report.cluster.event_lookups import events_about, time_or_end
+from ha_report.cluster.event_lookups import START_OF_TIME, events_about, time_or_end
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_order import untimed_first
@@ -227,7 +227,7 @@ def _connection_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:
     if name is None:
         return
     causes = _why_stopped(data, name)
-    since_us = max((fact.span[0] for fact in facts_of_resource(data, name, FactKind.RAN)), default=0)
+    since_us = max((fact.span[0] for fact in facts_of_resource(data, name, FactKind.RAN)), default=START_OF_TIME)
     problems = [problem for problem in daemon_problems(data) if remote_node_of(data, problem) == name]
     if not causes or any(map(is_after_failure, causes)):
         yield from (

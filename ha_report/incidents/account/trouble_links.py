@@ -20,7 +20,7 @@ from ha_report.incidents.account.fault import (
     telling_findings,
 )
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, LinkRole, explained_by, link_of
-from ha_report.incidents.account.trouble_roles import TroubleRoles
+from ha_report.incidents.account.trouble_roles import TroubleRoles, silent_nodes
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding, Topic
 from ha_report.times import microseconds
@@ -84,18 +84,11 @@ def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]
     for fact in incident.troubles:
         if fact.kind is FactKind.FAILED and fact.detail == "stop":
             failed_stops_us[fact.node] = order_of(fact)
-        stops_us = (failed_stops_us.get(node, 0) for node in _silent_nodes(fact) if node in fenced)
+        stops_us = (failed_stops_us.get(node, 0) for node in silent_nodes(fact) if node in fenced)
         is_reset = any(order_of(fact) - stop_us <= SETTLED for stop_us in stops_us)
         is_implied = fact.how == Onset.UNKNOWN.value or (fact.how == Onset.LEFT.value and fact.node in fenced)
         if not (fact.id in first or is_fencing(fact) or is_implied or is_reset):
             yield fact
-
-
-def _silent_nodes(trouble: Fact) -> tuple[str | None, ...]:
-    """Return the nodes whose reset would look like this trouble, in files that lack the request for it."""
-    if trouble.kind is FactKind.LINK_DOWN:
-        return trouble.node, *trouble.others
-    return (trouble.node,) if trouble.how in (Onset.ABRUPT.value, Onset.LOST.value) else ()
 
 
 def _with_similar_joined(groups: Sequence[list[Fact]]) -> list[list[Fact]]:

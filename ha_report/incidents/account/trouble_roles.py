@@ -1,5 +1,6 @@
-"""Decides whether a later trouble is a further fault, an obstacle or aftermath."""
+"""Decides whether a later trouble is a further fault, a response, an obstacle or aftermath."""
 
+from ha_report.cluster.changes.earlier_settings import resource_at, was_fencing_off
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.nodes.fence_devices import fence_devices
@@ -7,11 +8,13 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.absences import Onset
 from ha_report.incidents.account.fault import is_spontaneous
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.trouble_pieces import onset_us
 
 
 class TroubleRoles:
@@ -38,6 +41,8 @@ class TroubleRoles:
             return LinkRole.OBSTACLE
         if trouble.kind in (FactKind.FENCING_NOTIFIED, FactKind.RAN_TWICE) or self._is_of_idle_device(trouble):
             return LinkRole.AFTERMATH
+        if self._is_reset(trouble):
+            return LinkRole.RESPONSE
         is_new = is_spontaneous(trouble) or (trouble.detail == "stop" and self._follows_calm(trouble))
         if is_new and not self._is_amid_outage(trouble):
             return LinkRole.FAULT
@@ -46,6 +51,14 @@ class TroubleRoles:
         if outage and order_of(trouble) <= _end_us(outage):
             return LinkRole.AFTERMATH if _is_of_spare_copy(self._data, trouble, outage) else LinkRole.OBSTACLE
         return LinkRole.OBSTACLE if service and _was_awaited(self._data, trouble) else LinkRole.AFTERMATH
+
+    def _is_reset(self, trouble: Fact) -> bool:
+        """Say whether a node fell silent when it was due to be fenced.  Its own log may show no more of that."""
+        nodes = silent_nodes(trouble)
+        if not nodes or trouble.time_us is None:
+            return False
+        before = self._troubles.overlapping(onset_us(trouble.begin) - SETTLED, trouble.time_us)
+        return any(fact.node in nodes and _calls_for_fencing(self._data, fact) for fact in before)
 
     def _is_of_idle_device(self, trouble: Fact) -> bool:
         """Say whether a fence device failed when no fencing was waiting for it any more."""
@@ -60,6 +73,22 @@ class TroubleRoles:
         """Say whether a service was already down.  One that is only unseen may have recovered."""
         down = self._down.overlapping(order_of(trouble), order_of(trouble))
         return any(order_of(fact) < trouble.span[0] for fact in down)
+
+
+def silent_nodes(trouble: Fact) -> tuple[str | None, ...]:
+    """Return the nodes whose reset would look like this trouble, in files that lack the request for it."""
+    if trouble.kind is FactKind.LINK_DOWN:
+        return trouble.node, *trouble.others
+    return (trouble.node,) if trouble.how in (Onset.ABRUPT.value, Onset.LOST.value) else ()
+
+
+def _calls_for_fencing(data: ClusterData, trouble: Fact) -> bool:
+    """Say whether a trouble is a failed stop that the cluster is configured to answer with a fencing."""
+    if trouble.detail != "stop" or trouble.resource is None or was_fencing_off(data, trouble.time_us):
+        return False
+    resource = resource_at(data, trouble.resource, trouble.time_us)
+    stops = [operation for operation in resource.operations if operation.name == "stop"] if resource else []
+    return all(stop.on_fail in (None, "fence") for stop in stops)
 
 
 def _end_us(outage: ServiceOutage) -> int:

@@ -57,6 +57,7 @@ class LogMessage(NamedTuple):
     lines: tuple[Evidence, ...]
     twins: tuple[Source, ...] = ()  # where other logs have the same message
     origin: str | None = None  # the path of a service's own log, or the unit whose status shows the message
+    has_own_time: bool = True  # False: its line has none, and `time_us` only places it among the other messages
 
     @property
     def source(self) -> Source:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.event_lookups import START_OF_TIME, quotes
 from ha_report.cluster.nodes.boots import Boot
 from ha_report.cluster.nodes.daemon_deaths import causing_death
 from ha_report.diagnosis.advice import system, watch
@@ -147,7 +147,7 @@ def node_outside(data: ClusterData) -> Iterator[Finding]:
 
 
 def _has_failed_to_start(data: ClusterData, node: str, outside: NodeOutsideCluster) -> bool:
-    since_us = outside.boot.time_us if outside.boot else 0
+    since_us = outside.boot.time_us if outside.boot else START_OF_TIME
     problems = (problem for problem in daemon_problems(data) if problem.node == node and problem.severity == "error")
     return any((problem.last_us or since_us) >= since_us for problem in problems)
 
