@@ -50,7 +50,7 @@ def service_end(data: ClusterData, trouble: Trouble) -> ServiceEnd | None:
     if ends:
         return next((end for end in ends if end.by is EndedBy.ERROR), ends[0])
     request = shutdown_request_line(data, trouble)
-    if not request:
+    if request is None or request.time_us is None:
         return None
     return ServiceEnd(EndedBy.REQUEST, request.time_us, request.source)
 
