@@ -85,13 +85,14 @@ is_cut() {
     return 1
 }
 
-# Prints the tail of the file on standard input, named $2, if it is under the directory $1 and is named like a log.
-# Login, audit, installer and general logs, and the paths $7..., are excluded.  The check uses the open file, not the
+# Prints the tail of the file on standard input, named $2, if it is named like a log, and is under the directory $1 or
+# belongs to one of the accounts $7.
+# Login, audit, installer and general logs, and the paths $8..., are excluded.  The check uses the open file, not the
 # name that led to it.  Before the tail come up to $5 bytes of the lines that match the regex $3 in its last $4 bytes.
 # With $6, it is a rotated file, which may be compressed, and only those lines are printed.
 # shellcheck disable=SC2016  # for another shell
-end_of_named_log='real=$(readlink /proc/self/fd/0) folder=$1 name=$2 minutes=$3 searched=$4 kept=$5 rotated=$6 unpack=""
-shift 6
+end_of_named_log='real=$(readlink /proc/self/fd/0) folder=$1 name=$2 minutes=$3 searched=$4 kept=$5 rotated=$6 owners=$7 unpack=""
+shift 7
 case $rotated:$real in
 rotated:*.gz) real=${real%.gz} unpack=gzip ;;
 rotated:*.xz) real=${real%.xz} unpack=xz ;;
@@ -99,7 +100,11 @@ esac
 while [ -n "$rotated" ]; do
     case ${real##*[.-]} in "" | *[!0-9]*) break ;; *) real=${real%[.-]*} ;; esac
 done
-case $real in "$folder"/*) ;; *) exit 1 ;; esac
+case $real in
+"$folder"/*) ;;
+*/tc.log | */ddl[_.]*) exit 1 ;;  # data of MariaDB
+*) owner=$(stat -L -c %U /proc/self/fd/0) && case " $owners " in *" $owner "*) ;; *) false ;; esac || exit 1 ;;
+esac
 case ${real#"$folder"/} in
 auth* | secure* | audit* | sudo* | [bwu]tmp* | lastlog* | faillog* | faillock* | tallylog* | sulog* | sssd/* | account/* | journal/*) exit 1 ;;
 private/* | installer/* | anaconda* | cloud-init* | messages* | syslog* | *.gz | *.xz | *.bz2 | *.zst) exit 1 ;;
@@ -134,9 +139,38 @@ configured_logs() {
     note_failed_services
     note_scale
     note_mounts
-    { paths_needed_by_failed writes; configured_paths; paths_needed_by_failed names made; logs_of_failed_units; } |
+    [ -z "$(replicated_resources)" ] || scale=4
+    { logs_of_replicas; paths_needed_by_failed writes; configured_paths; paths_needed_by_failed names made; logs_of_failed_units; } |
         with_logs_in_folders | without_request_logs | logs_among "$1" || return 127
 } 2>/dev/null
+
+# Prints the logs that the parameters and configurations of replicated databases name, and the newest in their directories.
+# shellcheck disable=SC2046,SC2012  # list_folder prints only plain names
+logs_of_replicas() (
+    names=$(replicated_resources)
+    [ -n "$names" ] && [ -s "$work/needs.txt" ] || exit 0
+    matching '^names' <"$work/needs.txt" | while read -r _ resource path _; do
+        case " $names " in *" $resource "*) printf '%s\n' "$path" ;; esac
+    done | sort -u | while IFS= read -r path; do
+        ! is_remote "$path" || continue
+        [ -d "$path" ] || { printf '%s\n' "$path"; continue; }
+        set -- $(for folder in "$path" "$path/log" "$path/pg_log"; do
+            ! is_remote "$folder" && [ -d "$folder" ] || continue
+            # Beside MySQL's data, *.log holds transactions or queries.
+            case $folder in /var/log) ;; *log*) list_folder "$folder" '*.log *.err' '' ;; *) list_folder "$folder" '*.err' '' ;; esac
+        done </dev/null | without_request_logs | tail -n 1000)
+        [ $# = 0 ] || ls -dt -- "$@" | head -n 2
+    done
+)
+
+# Prints the accounts that replicated databases run under, other than root.
+accounts_of_replicas() (
+    names=$(replicated_resources)
+    [ -n "$names" ] && [ -s "$work/needs.txt" ] || exit 0
+    matching '^account\|^user' <"$work/needs.txt" | while read -r _ resource name _; do
+        case " $names " in *" $resource "*) [ "$name" = root ] || printf '%s ' "$name" ;; esac
+    done
+)
 
 # Does the same for the logs $1, one per line, which other nodes have sent: only where a service runs does it have them open.
 # Sets scale.
@@ -180,11 +214,11 @@ without_request_logs() {
 # shellcheck disable=SC2046  # paths without blanks
 read_named_log() {
     (work='' && read_file "$1" /bin/sh -c "$end_of_named_log" sh "$(readlink -f /var/log)" "$1" \
-        "$2" "${searched_bytes:?}" "${earlier_bytes:?}" "$3" $(login_logs; log_paths))
+        "$2" "${searched_bytes:?}" "${earlier_bytes:?}" "$3" "${named_owners-}" $(login_logs; log_paths))
 }
 
 logs_among() {
-    local named_shown named_count named_path named_minutes named_rotated
+    local named_shown named_count named_path named_minutes named_rotated named_owners
     note_mounts
     named_shown=$(matching '^==> ' <"$1")
     local_first | {
@@ -197,7 +231,7 @@ logs_among() {
             [ -f "$named_path" ] || continue
             named_shown="$named_shown
 ==> $named_path"
-            : "${named_minutes=$(eventful_regex)}"
+            : "${named_minutes=$(eventful_regex)}" "${named_owners=$(accounts_of_replicas)}"
             read_named_log "$named_path" "$named_minutes" '' || continue
             named_count=$((named_count + 1))
             [ -z "$named_minutes" ] || rotated_files "$named_path" | while IFS= read -r named_rotated; do

@@ -7,7 +7,7 @@ from collectors.node.item import NOTHING, Item
 
 # What --service-config gathers, and how description.txt says it.
 SERVICE_CONFIG = {
-    "failed": "of resources that failed, the files that every account on the node may read",
+    "failed": "of resources that failed and of replicated databases, the files that every account on the node may read",
     "readable": "of all resources, the files that every account on the node may read",
     "all": "of all resources, also the files that only some accounts may read",
     "none": "none",

@@ -3,7 +3,7 @@
 # resources.sh, paths.sh, failures.sh and safe_reading.sh.
 #
 # Input: service_config: "failed" and "readable" for the files that every account may read, of the resources that failed
-# or of all; "all" for the other files, too; or "none".  A file of keys is never printed.
+# or replicate, or of all; "all" for the other files, too; or "none".  A file of keys is never printed.
 #
 # A comment becomes an empty line, so that the line N of a file appears N lines below its name.
 
@@ -342,7 +342,7 @@ service_configurations() {
 # Sets services, newline and max_configurations.
 all_configurations() {
     local no_text config_seen config_count config_path config_top
-    case $service_config in none) return 0 ;; failed) note_failed_services ;; *) services=$(services_named '*' | with_defaults) ;; esac
+    case $service_config in none) return 0 ;; failed) note_examined_services ;; *) services=$(services_named '*' | with_defaults) ;; esac
     [ -n "$services" ] || return 0
     newline='
 ' no_text=$(printf '\001\002\003\004\005\006\007\010\016\017\020\021\022\023\024\025\026\027\030\031\032') config_seen='' config_count=0

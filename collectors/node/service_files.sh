@@ -40,6 +40,30 @@ note_failed_services() {
     printf %s "$services" >"$work/failed.${lane-}" && mv "$work/failed.${lane-}" "$work/failed-services"
 }
 
+# Prints the names of the cloned databases.  A replica can stop following without any failed operation.
+replicated_resources() {
+    local replicated_line replicated_is_inside
+    the_cib | matching '<clone \|<master \|</clone>\|</master>\|<primitive ' | while IFS= read -r replicated_line; do
+        case $replicated_line in
+        *'<clone '* | *'<master '*) replicated_is_inside=yes ;;
+        *'</clone>'* | *'</master>'*) replicated_is_inside='' ;;
+        *)
+            attribute type "$replicated_line"
+            case ${replicated_is_inside:+$value} in pgsql | pgsqlms | mysql | mariadb | galera | redis) ;; *) continue ;; esac
+            attribute id "$replicated_line"
+            printf '%s ' "${value%%[!A-Za-z0-9._-]*}" ;;
+        esac
+    done
+}
+
+# Sets services: those that failed, and the replicated ones.
+note_examined_services() {
+    local examined_names
+    note_failed_services
+    examined_names=$(replicated_resources)
+    [ -z "$examined_names" ] || services=$(printf '%s\n' "$services"; services_named "$examined_names" | with_defaults)
+}
+
 # Sets scale, by which the limits on files, paths and logs are multiplied: the number of failed services, from 1 to 4.
 note_scale() {
     local scale_kind

@@ -78,6 +78,7 @@ TABLES = {
         service_messages={
             "Connecting to MASTER no-such-master|Unable to (?:connect|AUTH) to MASTER": STALE,
             "Error condition on socket for SYNC|MASTER aborted replication|Timeout connecting to the MASTER": STALE,
+            "Unexpected reply to PSYNC|Error reply to PING from master|Opening the temp file needed for MASTER": STALE,
             "Full resync from master": CATCHING_UP,
             "sync: (?:Finished with success|Master accepted a Partial Resynchronization)": IN_SYNC,
         },

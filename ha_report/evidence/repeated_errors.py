@@ -1,7 +1,7 @@
 """Finds the error that a running service has begun to repeat in its own log, and still repeats at the end."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -21,8 +21,11 @@ from ha_report.troubles.model import TimeRange
 _MIN_REPEATS = 5
 
 
-def repeated_error(data: ClusterData, run: RunInterval) -> Sequence[LogMessage]:
-    """Return the repeats of the first such error that gives a reason; empty if there is none."""
+def repeated_error(data: ClusterData, run: RunInterval, is_fault: Callable[[LogMessage], bool]) -> Sequence[LogMessage]:
+    """Return the repeats of the first such error that gives a reason; empty if there is none.
+
+    A message that `is_fault` recognises comes first, and need not be new: it may fill all that was kept of the log.
+    """
     voice, end_us = voice_of_resource(data, run.resource), end_of_logs(data)
     started_us = _start_of(data, run)
     log_begins: dict[str | None, int] = {}
@@ -33,9 +36,14 @@ def repeated_error(data: ClusterData, run: RunInterval) -> Sequence[LogMessage]:
         if voice.wrote(message):
             log_begins.setdefault(message.origin, max(message.time_us, started_us))
             by_shape[message.shape].append(message)
-    for repeats in by_shape.values():
+    lasting = [repeats for repeats in by_shape.values() if _lasts(repeats, end_us)]
+    for repeats in lasting:
+        if _lasts([message for message in repeats if message.time_us >= started_us], end_us) and is_fault(repeats[-1]):
+            return repeats
+    for repeats in lasting:
         first = repeats[0]
-        if _is_new_and_lasts(repeats, log_begins[first.origin], end_us) and _is_error_with_reason(first):
+        quiet_us = first.time_us - log_begins[first.origin]
+        if quiet_us >= max(QUIET_BEFORE_SERIES, _long_pause(repeats)) and _is_error_with_reason(first):
             return repeats
     return ()
 
@@ -46,17 +54,19 @@ def _start_of(data: ClusterData, run: RunInterval) -> int:
     return 0 if [fact.how for fact in runs] == ["found"] else run.begin_us
 
 
-def _is_new_and_lasts(repeats: Sequence[LogMessage], begin_us: int, end_us: int) -> bool:
-    first_us, last_us = repeats[0].time_us, repeats[-1].time_us
-    if len(repeats) < _MIN_REPEATS or last_us - first_us < SHORTEST_ERROR_SERIES:
+def _long_pause(repeats: Sequence[LogMessage]) -> int:
+    """Return a time that is too long to lie between two repeats."""
+    return 2 * (repeats[-1].time_us - repeats[0].time_us) // (len(repeats) - 1)
+
+
+def _lasts(repeats: Sequence[LogMessage], end_us: int) -> bool:
+    if len(repeats) < _MIN_REPEATS or repeats[-1].time_us - repeats[0].time_us < SHORTEST_ERROR_SERIES:
         return False
-    pause_us = 2 * (last_us - first_us) // (len(repeats) - 1)  # too long to lie between two repeats
-    is_new = first_us - begin_us >= max(QUIET_BEFORE_SERIES, pause_us)
     # One long pause between two bursts raises the mean, but is not the pace of the error.
     seconds = sorted({message.time_us // SECOND for message in repeats})
     pauses_s = sorted(later - earlier for earlier, later in pairwise(seconds))
     usual_us = pauses_s[len(pauses_s) // 2] * SECOND
-    return is_new and end_us - last_us <= min(pause_us, 2 * usual_us) + COLLECTION_LAG
+    return end_us - repeats[-1].time_us <= min(_long_pause(repeats), 2 * usual_us) + COLLECTION_LAG
 
 
 def _is_error_with_reason(message: LogMessage) -> bool:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import agent_of, configured_resources, parameters_of
+from ha_report.cluster.config.lookups import agent_of, configured_resources, is_promotable, parameters_of
 from ha_report.cluster.config.service_names import matches_program_name, service_names
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.service_config_differences import config_files
@@ -115,7 +115,8 @@ def _has_log(data: ClusterData, voice: Voice, path: str) -> bool:
     for node in nodes_of(data):
         trouble = Trouble(TroubleKind.OPERATION, voice.resource, node, agent=voice.agent, speakers=voice.names)
         named = {need.word(0) for need in needs_of(data, node, voice.resource, "writes", "names")}
-        if path in named or _is_log_of(data, trouble, "/" + path.lstrip("/")):
+        is_in_folder = is_promotable(data, voice.resource) and path.rpartition("/")[0] in named - {"/var/log"}
+        if path in named or is_in_folder or _is_log_of(data, trouble, "/" + path.lstrip("/")):
             return True
     return False
 

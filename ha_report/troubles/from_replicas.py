@@ -3,6 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of
 from ha_report.cluster.config.service_names import service_names
+from ha_report.cluster.event_lookups import events_about
 from ha_report.cluster.time_tolerances import REPLICA_RETRIES, SETTLED
 from ha_report.copies.model import ReplicationGap
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
@@ -21,4 +22,24 @@ def trouble_of_gap(data: ClusterData, gap: ReplicationGap) -> Trouble:
         agent=agent,
         speakers=service_names(data, gap.resource, agent),
         lasts=gap.end_us is None,
+    )
+
+
+def trouble_of_pending(data: ClusterData, resource: str, node: str, operation: str) -> Trouble | None:
+    """Return the trouble of an operation that has no result yet; None if its beginning is not logged."""
+    events = events_about(data, [resource], "operation-started", "operation-requested")
+    own = (event for event in events if event.operation == operation and node == (event.node or event.writer))
+    begin_us = max((event.time_us for event in own if event.time_us), default=None)
+    if begin_us is None:
+        return None
+    agent = agent_of(data, resource)
+    return Trouble(
+        kind=TroubleKind.REPLICATION,
+        resource=resource,
+        node=node,
+        time_us=begin_us,
+        period=TimeRange(begin_us, data.window_us[1] or begin_us),
+        agent=agent,
+        speakers=service_names(data, resource, agent),
+        lasts=True,
     )

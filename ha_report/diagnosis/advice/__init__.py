@@ -78,11 +78,12 @@ from ha_report.diagnosis.advice.repair_by_hand import (
     force_drbd_primary,
     keep_newest_data,
     rebuild_replica,
+    rebuild_standby,
     recover_crashed_primary,
     repair_file_system,
     unlock_postgresql,
 )
-from ha_report.diagnosis.advice.replicas import choose_etcd_seed
+from ha_report.diagnosis.advice.replicas import alter_galera_account, alter_postgresql_role, choose_etcd_seed
 from ha_report.diagnosis.advice.resources import (
     CLEAN_UP,
     CLONE_ATTRIBUTES,

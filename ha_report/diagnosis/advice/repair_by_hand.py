@@ -15,12 +15,14 @@ from ha_report.cluster.config.lookups import clone_of, parameters_of, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, results_of
 from ha_report.cluster.model.core import PROMOTED, OcfRc
 from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced
-from ha_report.copies.model import CopyState
-from ha_report.copies.states import copies_at, only_current_copy
+from ha_report.copies.gaps import lasting_gaps
+from ha_report.copies.model import BROKEN, CopyState
+from ha_report.copies.states import copies_at, copy_at, only_current_copy
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import databases, storage
-from ha_report.diagnosis.advice.nodes import watch
+from ha_report.diagnosis.advice.nodes import node_command, watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
 from ha_report.history.last_state import last_promoted_node, promoted_nodes, resource_location
 from ha_report.knowledge.model import Effect
@@ -150,6 +152,10 @@ def rebuild_replica(data: ClusterData, resource: str, node: str) -> Iterator[str
     if only_current_copy(data, resource) == node:
         yield _keep_only_copy(node)
         return
+    yield from _copy_steps(data, resource, node)
+
+
+def _copy_steps(data: ClusterData, resource: str, node: str) -> Iterator[str]:
     primary = next(iter(promoted_nodes(data, resource)), None)
     step = Phrase(
         "To follow the primary, {node} needs pg_rewind or a fresh copy. With PostgreSQL stopped on {node}, move its data"
@@ -161,7 +167,24 @@ def rebuild_replica(data: ClusterData, resource: str, node: str) -> Iterator[str
     else:
         yield Phrase.joined([Phrase("Do this only if another node is promoted."), step])
     names = {"master_ip": primary or "ADDRESS", **_postgresql_settings(data, resource)}
+    if primary and "pgdata" in names:
+        names["pgdata"] = names["pgdata"].rstrip("/")
+        yield databases.SET_POSTGRESQL_DATA_ASIDE.fill(**names).on(node)
     yield databases.COPY_POSTGRESQL_DATA.fill(**names).on(node)
+
+
+def rebuild_standby(data: ClusterData, resource: str, node: str) -> Iterator[str]:
+    """Yield the steps of `rebuild_replica`, also for a standby that runs but is known not to follow its primary."""
+    gaps = [gap for gap in lasting_gaps(data, resource) if gap.copy.node == node and gap.copy.state in BROKEN]
+    if not gaps:
+        yield from rebuild_replica(data, resource, node)
+        return
+    yield Phrase("Put {node} in standby, and wait until {resource} has stopped there:", node=node, resource=resource)
+    yield from node_command(data, "standby", node)
+    yield watch(data)
+    yield from _copy_steps(data, resource, node)
+    yield Phrase("Take {node} out of standby when it is ready:", node=node)
+    yield from node_command(data, "unstandby", node)
 
 
 def keep_newest_data(data: ClusterData, resource: str) -> Iterator[str]:
@@ -213,13 +236,23 @@ def _postgresql_settings(data: ClusterData, resource: str) -> dict[str, str]:
     configured = parameters_of(data, resource) or {}
     if configured.get("datadir"):  # pgsqlms then has only the configuration in pgdata
         configured = {**configured, "pgdata": configured["datadir"]}
-    return {name: configured[name] for name in ("master_ip", "pgdata", "pgdba", "system_user") if configured.get(name)}
+    return {
+        name: configured[name]
+        for name in ("master_ip", "pgdata", "pgdba", "system_user", "repuser", "pgport")
+        if configured.get(name)
+    }
 
 
 def steps_for_data(data: ClusterData, failure: Failure) -> Iterator[str]:
     """Yield what to do with the data of a PostgreSQL server that was the primary when it failed."""
-    if failure.agent_type in _POSTGRESQL and _was_promoted(data, failure):
-        yield from keep_newest_data(data, failure.resource)
+    if failure.agent_type not in _POSTGRESQL or not _was_promoted(data, failure):
+        return
+    resource, node = failure.resource, failure.node
+    is_replaced = node in resource_location(data, resource).stopped and promoted_nodes(data, resource)
+    if failure.agent_type == "pgsql" and node and is_replaced:  # its lock file would fail the next start
+        yield from unlock_postgresql(data, resource, node)
+    else:
+        yield from keep_newest_data(data, resource)
 
 
 def _was_promoted(data: ClusterData, failure: Failure) -> bool:
@@ -234,4 +267,6 @@ def _was_promoted(data: ClusterData, failure: Failure) -> bool:
         for event in between(results_of(data, failure.resource), START_OF_TIME, failure.time_us or END_OF_TIME)
         if event.node == failure.node and event.operation in ("start", "promote", "demote") and event.rc == OcfRc.OK
     ]
-    return changes[-1:] == ["promote"]
+    if changes or not (failure.node and failure.time_us):
+        return changes[-1:] == ["promote"]
+    return copy_at(data, failure.resource, failure.node, failure.time_us - SETTLED).state is CopyState.PRIMARY

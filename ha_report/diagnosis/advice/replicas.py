@@ -11,6 +11,8 @@ from ha_report.copies.states import copy_at
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import databases, sap, storage
 from ha_report.diagnosis.advice.nodes import delete_attribute, watch_attributes
+from ha_report.diagnosis.advice.resources import cleanup, set_parameter
+from ha_report.history.last_state import promoted_nodes
 from ha_report.translation import Phrase
 from ha_report.wording.copy_sentences import witness_words
 
@@ -53,3 +55,37 @@ def choose_etcd_seed(data: ClusterData, resource: str, holders: str) -> Iterator
         )
         command = delete_attribute(data, copy.node, "force_new_cluster")
         yield Command(command.text, "destroys", command.node)
+
+
+def alter_postgresql_role(data: ClusterData, resource: str, account: str, option: str) -> Iterator[Command]:
+    """Yield the command that changes a role on the primary, from where the change is replicated."""
+    name = account.replace('"', '""')
+    values = {**(parameters_of(data, resource) or {}), "statement": f'ALTER ROLE "{name}" {option}'}
+    for node in promoted_nodes(data, resource):
+        yield databases.CHANGE_POSTGRESQL.fill(**values).on(node)
+
+
+def alter_galera_account(data: ClusterData, resource: str, account: str, file: str, option: str) -> Iterator[str]:
+    """Yield the steps that change the account of Galera's agent.  No server stays up while the agent is locked out."""
+    is_down = not promoted_nodes(data, resource)
+    has_parameter = bool((parameters_of(data, resource) or {}).get("check_user"))
+    everywhere = Phrase("each node")
+    if is_down:
+        yield Phrase(
+            "The account can be changed only in a running server. If root logs in by its socket, as is MariaDB's"
+            " default, let the agent use root for now, and clear the failures:"
+        )
+        if has_parameter:
+            yield from set_parameter(data, resource, "check_user", "root")
+        else:
+            yield databases.GALERA_CHECK_AS_ROOT.fill(check_file=file).on(everywhere)
+        yield cleanup(data, resource, None)
+    yield Phrase("As soon as a node is promoted, change the account there:")
+    name = account.replace("`", "``")
+    yield databases.CHANGE_MYSQL.fill(statement=f"ALTER USER `{name}`@localhost {option}").on(Phrase("a promoted node"))
+    if is_down:
+        yield Phrase("Let the agent use {account} again:", account=account)
+        if has_parameter:
+            yield databases.GALERA_CHECK_USER.fill(resource=resource, account=account)
+        else:
+            yield databases.GALERA_CHECK_AS_BEFORE.fill(check_file=file).on(everywhere)

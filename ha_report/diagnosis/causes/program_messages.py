@@ -102,7 +102,7 @@ def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage
     said = [message for message in evidence_on(data, trouble).said if message.program not in ignored]
     output = _start_output(data, trouble, trouble.node, trouble.period)
     own = [message for message in said if not message.resource] or evidence_on(data, trouble).log_ends
-    passage = _merge_multiline(line for message in own for line in _lines_of(message))
+    passage = _merge_multiline(line for message in own for line in lines_of(message))
     if not passage:  # a log that was given as a file of its own, or whose clock is a second behind
         passage = [
             line
@@ -114,9 +114,10 @@ def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage
     return [*passage, *output, *others]
 
 
-def _lines_of(
+def lines_of(
     message: LogMessage, origin: MessageOrigin = MessageOrigin.SERVICE
 ) -> Iterator[tuple[ProgramMessage, str]]:
+    """Yield each line of a message, with its text."""
     speaker = message.origin if message.origin and message.origin.startswith("/") else message.program or ""
     for line, text in message.line_texts:
         said = _program_message(line, text, origin, speaker, message.second_us)._replace(logged=message)
@@ -152,7 +153,7 @@ def messages_in(data: ClusterData, trouble: Trouble, node: str | None, period: T
 
 def _own_log_messages(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
     logged = in_own_logs(data, trouble, node, period._replace(begin_us=period.begin_us - SECOND))
-    return _merge_multiline(line for message in logged for line in _lines_of(message))
+    return _merge_multiline(line for message in logged for line in lines_of(message))
 
 
 @per_cluster
@@ -174,7 +175,7 @@ def related_messages(
     for message in system_messages(data, node, period, is_wanted):
         origin = _origin(data, names, message.program, message.text) if message.program else None
         if origin is not None and not message.resource:
-            lines += _lines_of(message, origin)
+            lines += lines_of(message, origin)
     return _merge_multiline(lines)
 
 

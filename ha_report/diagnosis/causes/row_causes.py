@@ -12,8 +12,8 @@ from ha_report.cluster.operations.failure_wording import exit_status_clause
 from ha_report.cluster.operations.folded_failures import agent_message
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.program_messages import messages_of
+from ha_report.diagnosis.causes.cause import Cause, CauseKind, ProgramMessage
+from ha_report.diagnosis.causes.program_messages import lines_of, messages_of
 from ha_report.diagnosis.causes.quotations import locate_message
 from ha_report.diagnosis.causes.row_values import placeholder_values, processes_using_path
 from ha_report.diagnosis.causes.service_endings import EndedBy, ended_on_full_file_system, service_end
@@ -37,7 +37,7 @@ from ha_report.logs.lines.named_things import Error, Message
 from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
-from ha_report.troubles.model import Trouble, TroubleKind
+from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.wording.phrases import join_escaped_lines
 
 _MAX_LINES = 30  # only an agent's last lines: a waiting agent repeats itself
@@ -106,7 +106,7 @@ def _plain_row(
         confidence=LIKELY if users and match.confidence == CAUSE_UNKNOWN else match.confidence,
         clause=_fill_text(symptom, symptom.title, inquiry.named),
         details=_fill_text(symptom, symptom.cause, inquiry.named),
-        message=locate_message(data, trouble, match.message),
+        message=_matched_line(data, trouble, match),
         parts=tuple(Part(Aspect.CAUSE, sentence, tuple(proof)) for sentence in logged),
         sources=tuple(user.source for user in users),
         fix=_steps_after_reboot(inquiry, symptom) or _remedy(inquiry, steps),
@@ -117,6 +117,13 @@ def _plain_row(
         longer_timeout_may_help=trouble.timed_out and symptom.longer_timeout_may_help and not match.is_from_service,
         restates=symptom.restates,
     )
+
+
+def _matched_line(data: ClusterData, trouble: Trouble, match: FoundSymptom) -> ProgramMessage:
+    if (logged := match.logged) is None:
+        return locate_message(data, trouble, match.message)
+    lines = [line for line, _ in lines_of(logged, TimeRange(logged.time_us, logged.time_us))]
+    return next((line for line in lines if any(map(line.text.__contains__, match.symptom.anchors))), lines[0])
 
 
 def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause) -> Cause:

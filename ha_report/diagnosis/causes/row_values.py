@@ -8,6 +8,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.model.configuration import OpenFile
 from ha_report.cluster.nodes.path_users import describe_processes, path_users
+from ha_report.cluster.time_tolerances import TROUBLE_ONSET
+from ha_report.copies.agent_tables import TABLES
 from ha_report.diagnosis.advice.command_type import concrete_values, fill_template
 from ha_report.diagnosis.advice.real_paths import real_paths
 from ha_report.diagnosis.causes.symptom_match import (
@@ -15,11 +17,12 @@ from ha_report.diagnosis.causes.symptom_match import (
     fill_sentence,
     placeholder_values_in,
 )
+from ha_report.evidence.said import in_own_logs
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_form import clause_of
 from ha_report.translation import Phrase
 from ha_report.troubles.from_failures import UNKNOWN_FENCE_AGENT
-from ha_report.troubles.model import Trouble
+from ha_report.troubles.model import TimeRange, Trouble
 
 _DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if the parameters are known
 
@@ -35,6 +38,10 @@ def placeholder_values(
         names |= placeholder_values_in(clause_of(symptom_match.message))
     names |= {**symptom_match.groups, **trouble.named}
     names = real_paths(data, trouble.node, trouble.agent, symptom) | names
+    if trouble.agent_type in TABLES and trouble.node and trouble.time_us:
+        logged = in_own_logs(data, trouble, trouble.node, TimeRange(trouble.time_us - TROUBLE_ONSET, trouble.time_us))
+        if logged and logged[-1].origin:
+            names["server_log"] = logged[-1].origin
     if "InstanceName" in names:
         from ha_report.vendors.instances import sap_names  # noqa: PLC0415 - only for SAP
 

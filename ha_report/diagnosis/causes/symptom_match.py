@@ -14,6 +14,7 @@ from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS, BREADTH_FAMILY, BREADTH_ONE_AGENT, Symptom
 from ha_report.logs.lines.message_form import is_generic_error
 from ha_report.logs.lines.named_things import Error, Message
+from ha_report.logs.reader.message import LogMessage
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import join_escaped_lines, strip_trailing_punctuation
 
@@ -41,6 +42,7 @@ class FoundSymptom(NamedTuple):
     agent_known: bool  # if not, the message can be of another agent
     message: str
     is_from_service: bool = False  # the service wrote the message, not its agent
+    logged: LogMessage | None = None  # that message, if it was read from the log of a replica
 
     @property
     def confidence(self) -> str:
@@ -102,14 +104,14 @@ def _may_be_copy(agent: str) -> bool:
     It may be a renamed copy that keeps the original's messages.
     """
     is_ocf = agent.startswith("ocf:") or ":" not in agent
-    return is_ocf and all(symptom.breadth != BREADTH_ONE_AGENT for symptom in _applicable_symptoms(agent, None, None))
+    return is_ocf and all(symptom.breadth != BREADTH_ONE_AGENT for symptom in applicable_symptoms(agent, None, None))
 
 
 @cached_by_site(256)  # repeated failures have the same messages
 def _find_symptom(
     agent: str | None, messages: tuple[str, ...], operation: str | None, rc: int | None, resource: str | None
 ) -> FoundSymptom | None:
-    candidates = _applicable_symptoms(agent, operation, rc) if messages else ()
+    candidates = applicable_symptoms(agent, operation, rc) if messages else ()
     matches = ((symptom, match) for symptom in candidates if (match := _first_match(symptom, messages)))
     if agent is not None:
         return next((_found_symptom(symptom, match, is_agent_known=True) for symptom, match in matches), None)
@@ -165,7 +167,8 @@ def _choose_for_unknown_agent(matches: list[tuple[Symptom, re.Match[str]]]) -> t
 
 
 @cached_by_site(256)
-def _applicable_symptoms(agent: str | None, operation: str | None, rc: int | None) -> tuple[Symptom, ...]:
+def applicable_symptoms(agent: str | None, operation: str | None, rc: int | None) -> tuple[Symptom, ...]:
+    """Return the rows that can explain a result of an agent; None stands for any."""
     return tuple(symptom for symptom in symptoms() if _applies(symptom, agent, operation, rc))
 
 

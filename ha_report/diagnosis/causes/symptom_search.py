@@ -7,6 +7,8 @@ from ha_report.cluster.nodes.fence_devices import fence_agent_text
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.operations.failure_wording import reported_reason
 from ha_report.cluster.operations.model import Failure
+from ha_report.copies.agent_tables import TABLES
+from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.deciding_line import deciding_line, irrelevant_messages, only_finds_service_down
 from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
@@ -51,6 +53,8 @@ def symptom_for(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     if trouble.agent is None and trouble.failure is None:
         return None
     symptom_match = _first_with_cause(_agent_symptoms(trouble))
+    if stated := _stated_by_replicas(data, trouble, symptom_match):
+        return stated
     if symptom_match is None or symptom_match.symptom.restates or trouble.timed_out:
         symptom_match = _first_with_cause(filter(None, (_service_symptom(data, trouble), symptom_match)), symptom_match)
     elif (
@@ -65,6 +69,17 @@ def symptom_for(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     if symptom_match is None or symptom_match.symptom.waits or symptom_match.is_from_service or not trouble.timed_out:
         return symptom_match
     return None
+
+
+def _stated_by_replicas(data: ClusterData, trouble: Trouble, of_agent: FoundSymptom | None) -> FoundSymptom | None:
+    """Return the cause that the servers of a replicated service state, unless its agent already names one."""
+    if trouble.resource not in replicated_resources(data) or was_ended_from_outside(data, trouble):
+        return None
+    if of_agent and (of_agent.confidence == CERTAIN or of_agent.symptom.is_site_specific):
+        return None
+    from ha_report.diagnosis.causes.replica_symptoms import replica_symptom  # noqa: PLC0415 - only with replication
+
+    return replica_symptom(data, trouble)
 
 
 def _first_with_cause(matches: Iterable[FoundSymptom], otherwise: FoundSymptom | None = None) -> FoundSymptom | None:
@@ -166,7 +181,10 @@ def _symptom_in_lines(data: ClusterData, trouble: Trouble, lines: Iterable[Progr
             texts.append(text_and_level(data.fields_of(line.text).message)[0])
         texts.append(line.text)
     agents = dict.fromkeys((trouble.agent, trouble.agent_type or None))
-    symptom_match = _first_with_cause(filter(None, (_match_messages(trouble, agent, texts) for agent in agents)))
+    # A server logs the errors of its replication while it runs, so they explain only some operations.
+    result = (trouble.operation, trouble.rc) if trouble.agent_type in TABLES else (None, None)
+    matches = (_match_messages(trouble, agent, texts, *result) for agent in agents)
+    symptom_match = _first_with_cause(filter(None, matches))
     return symptom_match and symptom_match._replace(is_from_service=True)
 
 

@@ -265,6 +265,8 @@ def _frame(data: ClusterData, failures: list[Failure], cause: Cause) -> FindingF
         after = *steps_for_data(data, failures[0]), *after
         if failures[0].operation == "stop":
             before = still_running_warning(data, failures)
+    elif cause.symptom and failures[0].agent_type == "pgsql" and failures[0].operation == "monitor":
+        after = *steps_for_data(data, failures[0]), *after
     return FindingFrame(before=before, after=after)
 
 

@@ -172,7 +172,10 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
             remedy=remedy,
             verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
         )
-        yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+        from ha_report.diagnosis.findings.stalled_operations import stalled_finding  # noqa: PLC0415 - rarely needed
+
+        stalled = stalled_finding(data, name, instances, draft)
+        yield stalled or decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
 
 
 def _cause_and_remedy(data: ClusterData, name: str, instances: list[ResourceState]) -> tuple[Phrase, tuple[str, ...]]:

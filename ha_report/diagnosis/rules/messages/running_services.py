@@ -1,10 +1,16 @@
 """Services that run as far as the cluster knows, but keep logging an error."""
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import agent_of
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
 from ha_report.copies.gaps import lasting_gaps
+from ha_report.copies.replicated import replicated_resources
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.causes.row_causes import row_cause
+from ha_report.diagnosis.causes.symptom_match import error_class_symptom
 from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.clues import clue_of
@@ -23,6 +29,7 @@ from ha_report.translation import Phrase
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 _MAX_CHANGES = 2
+_CANNOT_WRITE = ("agent-no-space", "agent-read-only")
 
 
 @rule("service-repeats-error", after_others=True)
@@ -34,8 +41,40 @@ def service_repeats_error(data: ClusterData, findings: Sequence[Finding]) -> Ite
     explained = {finding.resource for finding in findings if finding.claim.lacks_redundancy}
     explained &= {gap.resource for gap in lasting_gaps(data)}
     for run in all_run_intervals(data):
-        if run.end_us is None and run.resource not in explained and (repeats := repeated_error(data, run)):
-            yield _finding(data, run, repeats)
+        if run.end_us is not None or run.resource in explained:
+            continue
+        if repeats := repeated_error(data, run, partial(_is_fault, data, run)):
+            yield _with_stated_cause(data, run, repeats[-1], _finding(data, run, repeats))
+
+
+def _is_fault(data: ClusterData, run: RunInterval, message: LogMessage) -> bool:
+    """Say whether a message is one that no healthy service keeps logging."""
+    of_class = error_class_symptom(message.text)
+    return (of_class is not None and of_class.id in _CANNOT_WRITE) or _stated_cause(data, run, message) is not None
+
+
+def _stated_cause(data: ClusterData, run: RunInterval, message: LogMessage) -> Cause | None:
+    if run.resource not in replicated_resources(data):
+        return None
+    from ha_report.diagnosis.causes.replica_symptoms import stated_symptom  # noqa: PLC0415 - only with replication
+
+    trouble = Trouble(TroubleKind.REPLICATION, run.resource, run.node, agent=agent_of(data, run.resource))
+    if (found := stated_symptom(data, trouble, [message])) is None:
+        return None
+    return row_cause(data, trouble, found, Cause(CauseKind.RULE, Basis.NONE, "possible", ""), None)[0]
+
+
+def _with_stated_cause(data: ClusterData, run: RunInterval, message: LogMessage, finding: Finding) -> Finding:
+    """Replace the quotation with the words and steps of its row, if it has one."""
+    cause = _stated_cause(data, run, message)
+    if cause is None or not cause.basis.names_cause:
+        return finding
+    return finding._replace(
+        title=Phrase("{state}, but {why}", state=running_clause(data, [run.resource], [run.node]), why=cause.clause),
+        cause=Phrase.joined([cause.details, finding.cause]),
+        remedy=(*cause.fix, *finding.remedy),
+        claim=finding.claim._replace(basis=cause.basis),
+    )
 
 
 def _finding(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage]) -> Finding:

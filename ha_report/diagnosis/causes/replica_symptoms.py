@@ -1,0 +1,64 @@
+"""Finds the cause that a replicated database states in its own log, or in a peer's.
+
+Its agent sees little more than that the server does not answer or follow.  A peer's log counts only for the rows whose
+title says where the message was logged, by the placeholder `logged_on`.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.diagnosis.causes.symptom_match import FoundSymptom, applicable_symptoms, searchable_text, values_in
+from ha_report.evidence.said import first_of_each_shape, in_own_logs, is_usual
+from ha_report.knowledge.confidence import CERTAIN
+from ha_report.knowledge.model import BREADTH_ONE_AGENT
+from ha_report.logs.reader.input_logs import end_of_logs
+from ha_report.logs.reader.merged_logs import nodes_of
+from ha_report.logs.reader.message import LogMessage
+from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
+
+_WRITER = "logged_on"
+
+
+def replica_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
+    """Return the first row that states a cause for what the servers logged during a trouble."""
+    peers = sorted(node for node in nodes_of(data) if node and node != trouble.node)
+    for period in _periods(data, trouble):
+        messages = [
+            message
+            for node in (trouble.node, *peers)
+            for message in first_of_each_shape(in_own_logs(data, trouble, node, period))
+        ]
+        if found := stated_symptom(data, trouble, messages):
+            return found
+    return None
+
+
+def _periods(data: ClusterData, trouble: Trouble) -> Iterator[TimeRange]:
+    """Yield where to look.  A replica that is still out of sync keeps trying, and may give its reason only later."""
+    if trouble.kind is TroubleKind.REPLICATION and trouble.lasts and trouble.time_us:
+        yield TimeRange(trouble.time_us, end_of_logs(data))
+    if trouble.period:
+        yield trouble.period
+
+
+def stated_symptom(data: ClusterData, trouble: Trouble, messages: Sequence[LogMessage]) -> FoundSymptom | None:
+    """Return the first of the agent's own rows that is certain of its cause, and matches a new message."""
+    if trouble.agent is None:
+        return None
+    texts = [searchable_text(" ".join(message.text.split())) for message in messages]
+    for symptom in applicable_symptoms(trouble.agent, trouble.operation, trouble.rc):
+        if symptom.breadth != BREADTH_ONE_AGENT:
+            continue
+        found = []
+        for message, text in zip(messages, texts, strict=True):
+            match = symptom.search(text)
+            if match is None or (message.node not in (trouble.node, None) and _WRITER not in symptom.title_names):
+                continue
+            groups = {**values_in(match), _WRITER: message.node or ""}
+            if symptom.confidence_with(groups) == CERTAIN and not is_usual(data, trouble, message):
+                found.append(
+                    FoundSymptom(symptom, groups, agent_known=True, message=text, is_from_service=True, logged=message)
+                )
+        if found:
+            return max(found, key=lambda each: len(each.groups))  # a line of details names more than its heading
+    return None
