@@ -1,5 +1,7 @@
 """Builds the `Trouble` to investigate for a replica that stopped following its primary."""
 
+from dataclasses import replace
+
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of
 from ha_report.cluster.config.service_names import service_names
@@ -12,16 +14,22 @@ from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 @per_cluster
 def trouble_of_gap(data: ClusterData, gap: ReplicationGap) -> Trouble:
     """Return the trouble around the beginning of a gap or, if that is not known, around its end."""
-    agent, time_us = agent_of(data, gap.resource), gap.begin_us or gap.end_us or data.window_us[1]
+    time_us = gap.begin_us or gap.end_us or data.window_us[1]
+    return trouble_of_replica(data, gap.resource, gap.copy.node, time_us, lasts=gap.end_us is None)
+
+
+def trouble_of_replica(data: ClusterData, resource: str, node: str, time_us: int | None, *, lasts: bool) -> Trouble:
+    """Return the trouble of a replica that did not follow at a time."""
+    agent = agent_of(data, resource)
     return Trouble(
         kind=TroubleKind.REPLICATION,
-        resource=gap.resource,
-        node=gap.copy.node,
+        resource=resource,
+        node=node,
         time_us=time_us,
         period=TimeRange(time_us - SETTLED, time_us + REPLICA_RETRIES) if time_us else None,
         agent=agent,
-        speakers=service_names(data, gap.resource, agent),
-        lasts=gap.end_us is None,
+        speakers=service_names(data, resource, agent),
+        lasts=lasts,
     )
 
 
@@ -32,14 +40,5 @@ def trouble_of_pending(data: ClusterData, resource: str, node: str, operation: s
     begin_us = max((event.time_us for event in own if event.time_us), default=None)
     if begin_us is None:
         return None
-    agent = agent_of(data, resource)
-    return Trouble(
-        kind=TroubleKind.REPLICATION,
-        resource=resource,
-        node=node,
-        time_us=begin_us,
-        period=TimeRange(begin_us, data.window_us[1] or begin_us),
-        agent=agent,
-        speakers=service_names(data, resource, agent),
-        lasts=True,
-    )
+    trouble = trouble_of_replica(data, resource, node, begin_us, lasts=True)
+    return replace(trouble, period=TimeRange(begin_us, data.window_us[1] or begin_us))

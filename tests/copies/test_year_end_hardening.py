@@ -10,10 +10,15 @@ from tests.support.paths import ROOT
 @pytest.mark.parametrize(
     ("case", "true", "false"),
     [
-        ("g-rsync", "a failed Galera state transfer", "mysqld.log, gives the reason"),
+        ("g-rsync", "needs rsync, which is missing on node02", "mysqld.log, gives the reason"),
         ("g-rsync", "s around 13:37:45", "for at most 2 s"),
         ("p-hba", "the last of them at 2026-12-29 13:32:", "were changed on node01 13:"),
-        ("r-acl", "first export that password as REDISCLI_AUTH", "as the agent does"),
+        ("r-acl", "access rules (ACL) deny commands", "as the agent does"),
+        ("g-lock", "ALTER USER `clustercheck`@localhost ACCOUNT UNLOCK", "/etc/sysconfig/clustercheck"),
+        ("p-hba", "pg_basebackup -h 192.168.100.51 -p 5432 -U repuser", "do not rebuild it"),
+        ("p-stale-crash", "repuser has expired on node01", "pg_basebackup -h"),
+        ("r-rename", "after /etc/redis/redis.conf changed", "rename-command"),
+        ("r-shutdown", "stopped from outside the cluster", "monitor on node02: the server was not running when"),
         ("p-expired", "No replica to take over", "nothing to do"),
         ("p-healthy", "nothing to do", "No replica to take over"),
         ("p-maxconn", "promotion of pgsql was still under way on node02", "Check the promotion scores"),

@@ -15,11 +15,10 @@ from ha_report.cluster.config.lookups import clone_of, parameters_of, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, results_of
 from ha_report.cluster.model.core import PROMOTED, OcfRc
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.model import BROKEN, CopyState
-from ha_report.copies.states import copies_at, copy_at, only_current_copy
+from ha_report.copies.states import copies_at, only_current_copy
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import databases, storage
 from ha_report.diagnosis.advice.nodes import node_command, watch
@@ -269,4 +268,7 @@ def _was_promoted(data: ClusterData, failure: Failure) -> bool:
     ]
     if changes or not (failure.node and failure.time_us):
         return changes[-1:] == ["promote"]
-    return copy_at(data, failure.resource, failure.node, failure.time_us - SETTLED).state is CopyState.PRIMARY
+    # The logs begin after its promotion, but its recovery begins with a demotion.
+    later = between(results_of(data, failure.resource), failure.time_us, END_OF_TIME)
+    operations = (event.operation for event in later if event.node == failure.node)
+    return next((name for name in operations if name not in ("monitor", "notify")), None) == "demote"

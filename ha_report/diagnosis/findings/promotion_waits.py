@@ -1,8 +1,10 @@
 """Builds the finding that no copy may be promoted, with the node that the agent waits for."""
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.copies.agent_tables import GALERA, PGSQL
 from ha_report.copies.bootstrap import awaited_nodes
@@ -17,17 +19,22 @@ from ha_report.diagnosis.advice import (
     unlock_postgresql,
     watch_attributes,
 )
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.causes.decide import decide
 from ha_report.diagnosis.findings.state_clauses import unpromoted_clause
 from ha_report.diagnosis.reason_chain.obstacles import promotion_obstacles
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_node_up
 from ha_report.history.remaining_effects import is_cleaned_up
-from ha_report.knowledge.confidence import CERTAIN
+from ha_report.knowledge.confidence import CERTAIN, POSSIBLE
 from ha_report.logs.lines.status_lines import status_lines_with_marks
-from ha_report.results.finding import Claim, Finding
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import trouble_of_failure
+from ha_report.troubles.from_replicas import trouble_of_replica
+from ha_report.troubles.model import Trouble
 from ha_report.wording.copy_sentences import copy_label
 from ha_report.wording.phrases import listed
 
@@ -74,6 +81,7 @@ def refusal_finding(data: ClusterData, resource: str, copy: Copy) -> Finding:
             node=former_primary(data, resource),
         ),
         node=copy.node,
+        parts=tuple(_lag_parts(data, resource, copy)),
         evidence=copy_proof(data, copy),
     )
 
@@ -92,7 +100,7 @@ def _bootstrap_finding(data: ClusterData, resource: str, nodes: Sequence[str]) -
             nodes=listed(nodes),
         ),
         evidence=status_lines_with_marks(data, "", GALERA.position.format(resource)),
-        remedy=tuple(step for node in nodes for step in _steps_to_bring_back(data, resource, node)),
+        remedy=tuple(chain(*dict.fromkeys(tuple(_steps_to_bring_back(data, resource, node)) for node in nodes))),
     )
 
 
@@ -119,12 +127,34 @@ def _steps_to_bring_back(data: ClusterData, resource: str, node: str) -> Iterato
         steps.append(Phrase("Take {node} out of standby when it is ready:", node=node))
         steps += node_command(data, "unstandby", node)
     if _failed_on(data, resource, node):
-        steps += CLEAN_UP, cleanup(data, resource, node)
+        steps += _cure(data, trouble_of_failure(data, failures_at(data, resource, node)[-1]))
+        if cleanup(data, resource, None) not in steps:
+            steps += CLEAN_UP, cleanup(data, resource, node)
     if not steps and (blocking := promotion_obstacles(data, resource)):
         steps += blocking.remedy(data)
     if replicated_resources(data)[resource] is PGSQL and only_current_copy(data, resource) == node:
         yield from unlock_postgresql(data, resource, node)
     yield from steps
+
+
+def _stated_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
+    cause = decide(data, trouble, Cause(CauseKind.RULE, Basis.NONE, POSSIBLE, "")).cause
+    return cause if cause.basis.names_cause and cause.confidence == CERTAIN else None
+
+
+def _cure(data: ClusterData, trouble: Trouble) -> tuple[str, ...]:
+    """Return the steps without which a clean-up would only repeat the failure."""
+    cause = _stated_cause(data, trouble)
+    return cause.fix if cause else ()
+
+
+def _lag_parts(data: ClusterData, resource: str, copy: Copy) -> Iterator[Part]:
+    """Yield why a refused copy had fallen behind."""
+    if copy.since_us and (
+        cause := _stated_cause(data, trouble_of_replica(data, resource, copy.node, copy.since_us, lasts=False))
+    ):
+        sentence = Phrase("{node} had stopped following because {why}.", node=copy.node, why=cause.clause)
+        yield Part(Aspect.CAUSE, sentence, quotes(data, [cause.message.source] if cause.message else cause.sources))
 
 
 def _failed_on(data: ClusterData, resource: str, node: str) -> set[str]:

@@ -1,10 +1,15 @@
-"""Builds the finding on a start or promotion of a replica that has not ended, although its server has said why."""
+"""Builds the finding on a start or promotion of a replica that has not ended, if the files hint at why."""
 
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import states_of
+from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import PROMOTED, ResourceState
+from ha_report.cluster.model.node_system import PathStatus
+from ha_report.cluster.nodes.node_paths import statuses_of
+from ha_report.cluster.nodes.service_needs import needs_of
+from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT, TROUBLE_ONSET
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.replica_symptoms import replica_symptom
@@ -14,31 +19,68 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Basis, Claim, Finding
 from ha_report.translation import Phrase
 from ha_report.troubles.from_replicas import trouble_of_pending
+from ha_report.troubles.model import Trouble
+
+_OPERATIONS: dict[str | None, str] = {"Starting": "start", "Promoting": "promote"}
+_COLLECT_AGAIN = Phrase(
+    "If the operation times out in the meantime, collect again for the steps that follow its failure."
+)
 
 
-def stalled_finding(
-    data: ClusterData, resource: str, instances: Sequence[ResourceState], draft: Finding
-) -> Finding | None:
-    """Complete `draft` for the first instance whose server states a fault during its pending operation."""
-    for instance in instances:
-        operation = {"Starting": "start", "Promoting": "promote"}.get(instance.role or "")
-        trouble = trouble_of_pending(data, resource, instance.node, operation) if operation and instance.node else None
-        if trouble and (found := replica_symptom(data, trouble)):
-            break
-    else:
-        return None
-    words = {"resource": resource, "node": trouble.node, "operation": operation}
-    clause = Phrase("The {operation} operation of {resource} is stuck on {node}", **words)
-    step = Phrase("If the operation times out in the meantime, collect again for the steps that follow its failure.")
-    frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why), after=(step,))
-    offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
-    return investigate_draft(data, offer, draft._replace(node=trouble.node), trouble, frame, found)
-
-
-def stalled_findings(data: ClusterData) -> Iterator[Finding]:
-    """Yield the findings on replicas that cannot join a running primary."""
+def stalled_promotions(data: ClusterData) -> Iterator[Finding]:
+    """Yield the findings on members that cannot join those that are promoted."""
     for resource in replicated_resources(data):
         instances = states_of(data, resource)
         if any(instance.role in PROMOTED for instance in instances):
+            joining = [instance for instance in instances if instance.role == "Promoting"]
             draft = Finding(severity="warning", resource=resource, claim=Claim(lacks_redundancy=True))
-            yield from filter(None, [stalled_finding(data, resource, instances, draft)])
+            yield from filter(None, [first_stalled(data, joining, draft)])
+
+
+def first_stalled(data: ClusterData, instances: Sequence[ResourceState], draft: Finding) -> Finding | None:
+    """Return `stalled_finding` for the first instance that has one."""
+    findings = (
+        stalled_finding(data, _OPERATIONS[instance.role], draft._replace(node=instance.node))
+        for instance in instances
+        if instance.role in _OPERATIONS
+    )
+    return next(filter(None, findings), None)
+
+
+def stalled_finding(data: ClusterData, operation: str, draft: Finding) -> Finding | None:
+    """Complete `draft` with the fault that its server states, or else with the edit that preceded the operation."""
+    resource, node = draft.resource, draft.node
+    if not (resource and node and resource in replicated_resources(data)):
+        return None
+    if (trouble := trouble_of_pending(data, resource, node, operation)) is None:
+        return None
+    clause = Phrase(
+        "The {operation} operation of {resource} has not finished on {node}",
+        operation=operation,
+        resource=resource,
+        node=node,
+    )
+    if found := replica_symptom(data, trouble):
+        frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why), after=(_COLLECT_AGAIN,))
+        offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
+        return investigate_draft(data, offer, draft, trouble, frame, found)
+    if (edited := _edited_file(data, trouble, node)) is None:
+        return None
+    step = Phrase("Review the last change to {path}, and undo it on every node if it is wrong.", path=edited.path)
+    return draft._replace(
+        title=Phrase("{title}, after {path} changed", title=clause, path=edited.path),
+        confidence=CAUSE_UNKNOWN,
+        evidence=(*quotes(data, [edited.source]), *draft.evidence),
+        remedy=(step, _COLLECT_AGAIN),
+    )
+
+
+def _edited_file(data: ClusterData, trouble: Trouble, node: str) -> PathStatus | None:
+    """Return the only configuration that changed just before a slow operation.  Agents write their own outside /etc."""
+    period, statuses = trouble.period, statuses_of(data, node)
+    if period is None or period.end_us - period.begin_us < DEFAULT_TIMEOUT:
+        return None
+    paths = {need.word(0) for need in needs_of(data, node, trouble.resource, "digest")}
+    files = (statuses[path] for path in paths if path in statuses and path.startswith("/etc/"))
+    edited = [file for file in files if 0 <= period.begin_us - (file.modified_us or 0) <= TROUBLE_ONSET]
+    return edited[0] if len(edited) == 1 else None

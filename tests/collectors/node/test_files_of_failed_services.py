@@ -2,6 +2,8 @@
 
 import gzip
 import io
+import os
+import shutil
 
 import pytest
 
@@ -122,3 +124,15 @@ def test_a_log_that_is_not_a_usual_one_keeps_the_lines_near_a_failure_too(node):
     log = node.write("var/log/db/a.log", "09:10 early\n09:30 cause\n" + "09:50 later\n" * 300 + "09:30 last\n")
     said = node.sh(f"eventful_regex() {{ echo 09:30; }}; logs_of_other_nodes {log}")
     assert said.strip().splitlines()[1:] == ["09:30 cause", *["09:50 later"] * 199, "09:30 last"]
+
+
+@pytest.mark.parametrize(("parent", "found"), [("clone", ["/srv/db/log/today.log"]), ("group", [])])
+def test_a_replica_s_logs_are_gathered_without_a_failure_but_only_those_of_its_account(node, parent, found):
+    if os.getuid():
+        pytest.skip("needs root, to give files to another account")
+    node.write("work/cib.xml", f'<{parent} id="c">\n<primitive id="r" class="ocf" type="pgsql"/>\n</{parent}>\n')
+    for name in ("log/today.log", "tc.log"):
+        shutil.chown(node.write(f"srv/db/{name}", "x"), "nobody")
+    paths = node.root / "srv/db", node.root / "srv/db/tc.log", node.write("srv/of-root.log", "hidden")
+    node.write("work/needs.txt", "account\tr\tnobody\n" + "".join(f"names\tr\t{path} -\n" for path in paths))
+    assert node.sh("configured_logs /dev/null; true").split()[1::3] == found

@@ -172,9 +172,9 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
             remedy=remedy,
             verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
         )
-        from ha_report.diagnosis.findings.stalled_operations import stalled_finding  # noqa: PLC0415 - rarely needed
+        from ha_report.diagnosis.findings.stalled_operations import first_stalled  # noqa: PLC0415 - rarely needed
 
-        stalled = stalled_finding(data, name, instances, draft)
+        stalled = first_stalled(data, instances, draft._replace(cause=cause))
         yield stalled or decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
 
 

@@ -43,7 +43,7 @@ def start_pending(data: ClusterData) -> Iterator[Finding]:
         after = data.quotes.around(Source(start.file, start.line), 0, _LINES_SEARCHED_AFTER_START)
         lines = [line for line in after if f"({name})[" in line.text and agent_line_message(line)][-1:]
         messages = [(line, agent_line_message(line)) for line in lines]
-        yield Finding(
+        finding = Finding(
             confidence=CAUSE_UNKNOWN,
             title=Phrase("{resource} is still starting on {node} after {seconds} s", **words),
             cause=Phrase(
@@ -59,6 +59,9 @@ def start_pending(data: ClusterData) -> Iterator[Finding]:
             evidence=(*quotes(data, [start]), *status_lines_with_marks(data, name, "Starting")),
             remedy=(Phrase("Read the service's own log on {node}.", **words),),
         )
+        from ha_report.diagnosis.findings.stalled_operations import stalled_finding  # noqa: PLC0415 - rarely needed
+
+        yield stalled_finding(data, "start", finding) or finding
 
 
 @rule("failure-still-listed", topic=Topic.OLD_RECORD)

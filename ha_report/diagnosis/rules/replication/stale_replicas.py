@@ -15,6 +15,6 @@ def replica_out_of_sync(data: ClusterData) -> Iterator[Finding]:
         from ha_report.diagnosis.findings.replication_gaps import gap_findings  # noqa: PLC0415 - only with replication
 
         yield from gap_findings(data)
-        from ha_report.diagnosis.findings.stalled_operations import stalled_findings  # noqa: PLC0415 - likewise
+        from ha_report.diagnosis.findings.stalled_operations import stalled_promotions  # noqa: PLC0415 - likewise
 
-        yield from stalled_findings(data)
+        yield from stalled_promotions(data)
