@@ -112,8 +112,8 @@ options = combined(
     click.option("--node-limit", default=4096, show_default=True, type=click.IntRange(1), metavar="MB",
                  help="Gather at most this much from each node, uncompressed."),
     click.option("--service-config", type=click.Choice(list(SERVICE_CONFIG)), default="failed", show_default=True,
-                 help="Which service configuration files to gather: the world-readable ones of failed resources, those of all"
-                 " resources, protected files too, or none. Keys are never gathered."),
+                 help="Which service configuration files to gather: the world-readable ones of failed resources and replicated"
+                 " databases, those of all resources, protected files too, or none. Keys are never gathered."),
     click.option("--vendor-traces/--no-vendor-traces", default=True,
                  help="Gather the traces of SAP, HANA, Oracle and Db2 for resources that failed (the default). They can hold business data."),
     click.option("-Q", "--quick", is_flag=True, help="Skip slow items: package verification, backtraces, blackbox."),

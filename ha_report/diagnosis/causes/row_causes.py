@@ -37,7 +37,7 @@ from ha_report.logs.lines.named_things import Error, Message
 from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
+from ha_report.troubles.model import Trouble, TroubleKind
 from ha_report.wording.phrases import join_escaped_lines
 
 _MAX_LINES = 30  # only an agent's last lines: a waiting agent repeats itself
@@ -122,7 +122,7 @@ def _plain_row(
 def _matched_line(data: ClusterData, trouble: Trouble, match: FoundSymptom) -> ProgramMessage:
     if (logged := match.logged) is None:
         return locate_message(data, trouble, match.message)
-    lines = [line for line, _ in lines_of(logged, TimeRange(logged.time_us, logged.time_us))]
+    lines = [line for line, _ in lines_of(logged)]
     return next((line for line in lines if any(map(line.text.__contains__, match.symptom.anchors))), lines[0])
 
 
