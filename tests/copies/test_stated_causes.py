@@ -3,6 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
+from tests.copies.replicated_clusters import STARTS, cluster, data_status, output
 from tests.support.timed_logs import CONTROLLER, line, logs, started
 
 CIB = """<cib><configuration><nodes><node id="1" uname="node01"/><node id="2" uname="node02"/></nodes><resources>
@@ -43,3 +44,23 @@ def test_a_fault_that_fills_the_whole_log_is_a_warning_while_it_lasts(tmp_path, 
         "node01/service_logs.txt": own_log("/var/log/redis/kv.log", error, range(700, last, 6)),
     }
     assert ("but it cannot save its data to disk" in titles(tmp_path, "redis", files)) == warns
+
+
+def test_a_running_standby_is_stopped_before_it_is_rebuilt(tmp_path):
+    log = [*STARTS, data_status(30, "DISCONNECT", "STREAMING|SYNC"), data_status(900, "STREAMING|SYNC", "DISCONNECT")]
+    files = cluster("pgsql", attributes={"db-data-status": "LATEST DISCONNECT"}, log=log, parameters="pgdata=/srv/pg")
+    error = "FATAL:  requested WAL segment 0007 has already been removed"
+    files["node02/service_logs.txt"] = own_log("/var/log/postgresql/db.log", error, [1700])
+    text = output(tmp_path, files, "show", "--all")
+    assert text.index("node standby node02") < text.index("/srv/pg.old") < text.index("out of standby")
+
+
+def test_a_promotion_without_a_result_has_the_server_s_reason(tmp_path):
+    request = line(1700, f"{CONTROLLER} Requesting local execution of promote operation for db on node01")
+    files = cluster("pgsql", "Promoting standby", log=[STARTS[0], request])
+    status = "\n".join(files["crm_mon.txt"])
+    files["crm_mon.txt"] = [status.replace("Promoting: [ node01 ]", "db\t(ocf:heartbeat:pgsql):\t Promoting node01")]
+    error = "DETAIL:  max_connections = 20 is a lower setting than on the primary server, where its value was 90."
+    files["node01/service_logs.txt"] = own_log("/var/log/postgresql/db.log", error, [1701])
+    text = output(tmp_path, files, "show")
+    assert "not finished on node01: a standby must not have lower limits than its primary (max_connections)" in text

@@ -178,7 +178,11 @@ def rebuild_standby(data: ClusterData, resource: str, node: str) -> Iterator[str
     if not gaps:
         yield from rebuild_replica(data, resource, node)
         return
-    yield Phrase("Put {node} in standby, and wait until {resource} has stopped there:", node=node, resource=resource)
+    yield Phrase(
+        "If {node} needs a fresh copy, put it in standby, which interrupts what runs there. Wait until {resource} has stopped:",
+        node=node,
+        resource=resource,
+    )
     yield from node_command(data, "standby", node)
     yield watch(data)
     yield from _copy_steps(data, resource, node)

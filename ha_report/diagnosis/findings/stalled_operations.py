@@ -13,6 +13,8 @@ from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT, TROUBLE_ONSET
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.replica_symptoms import replica_symptom
+from ha_report.diagnosis.causes.symptom_match import FoundSymptom
+from ha_report.diagnosis.causes.symptom_search import symptom_for
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
@@ -60,7 +62,7 @@ def stalled_finding(data: ClusterData, operation: str, draft: Finding) -> Findin
         resource=resource,
         node=node,
     )
-    if found := replica_symptom(data, trouble):
+    if found := _symptom_of(data, trouble, operation):
         frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why), after=(_COLLECT_AGAIN,))
         offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
         return investigate_draft(data, offer, draft, trouble, frame, found)
@@ -73,6 +75,14 @@ def stalled_finding(data: ClusterData, operation: str, draft: Finding) -> Findin
         evidence=(*quotes(data, [edited.source]), *draft.evidence),
         remedy=(step, _COLLECT_AGAIN),
     )
+
+
+def _symptom_of(data: ClusterData, trouble: Trouble, operation: str) -> FoundSymptom | None:
+    """Return a row that is meant for this operation, or states a cause that stops any."""
+    found = symptom_for(data, trouble)
+    if found and found.symptom.operations:
+        return found if operation in found.symptom.operations else None
+    return replica_symptom(data, trouble)
 
 
 def _edited_file(data: ClusterData, trouble: Trouble, node: str) -> PathStatus | None:
