@@ -23,6 +23,7 @@ from ha_report.errors import UserError
 from ha_report.history.time_bounds import last_of
 from ha_report.incidents.choice import chosen_incident, period_of
 from ha_report.incidents.model import Incident
+from ha_report.incidents.present_state import present_state
 from ha_report.masking.mask import Mask
 from ha_report.placement.cib_at_time import (
     EvaluatedCib,
@@ -35,7 +36,6 @@ from ha_report.placement.cib_at_time import (
     was_running_at,
 )
 from ha_report.placement.held_back import instances_by_name
-from ha_report.placement.intended_stops import present_state
 from ha_report.placement.moves import Move
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer

@@ -11,7 +11,7 @@ from ha_report.cluster.multiple_clusters import (
     without_other_clusters,
 )
 from ha_report.errors import UserError
-from ha_report.placement.intended_stops import present_state
+from ha_report.incidents.present_state import present_state
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 

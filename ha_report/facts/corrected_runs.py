@@ -1,13 +1,10 @@
-"""Makes the history's run intervals and downtimes agree with the facts on lost nodes."""
-
-from collections.abc import Sequence
+"""Makes the history's run intervals agree with the facts on lost nodes."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_runs import runs_of
 from ha_report.history.absences import absences
-from ha_report.history.downtime import Downtime
 from ha_report.history.model import PeriodCause
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.history.time_bounds import last_of
@@ -23,15 +20,6 @@ def corrected_run_intervals(data: ClusterData) -> list[RunInterval]:
         else:
             corrected.append(run)
     return corrected
-
-
-def corrected_downtimes(data: ClusterData, gaps: Sequence[Downtime]) -> Sequence[Downtime]:
-    """Return the history's downtimes, each beginning where `corrected_run_intervals` ends the run before it."""
-    ends = _corrected_ends(data)
-    if not ends:
-        return gaps
-    dated = (gap._replace(begin_us=ends.get((gap.resource, gap.begin_us), gap.begin_us)) for gap in gaps)
-    return [gap for gap in dated if gap.begin_us < (gap.end_us or END_OF_TIME)]
 
 
 @per_cluster

@@ -17,11 +17,11 @@ from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_fin
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.history.absences import Onset
 from ha_report.history.disabled_periods import DISABLED
-from ha_report.history.downtime import DOWN, UNSURE, Downtime, all_gaps_of
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, resource_location
 from ha_report.history.model import PeriodCause, begin_order
 from ha_report.history.periods import history_of
+from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of
 from ha_report.history.time_bounds import (
     UNKNOWN_TIME,
     Bounds,
@@ -53,7 +53,7 @@ def _outages_by_kind(data: ClusterData) -> dict[FactKind, list[Fact]]:
 
 
 def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
-    runs, gaps = _RunIndex(with_run_before_logs(data, FactKind.RAN, name)), all_gaps_of(data, name)
+    runs, gaps = _RunIndex(with_run_before_logs(data, FactKind.RAN, name)), gaps_of(data, name)
     stopped = Bounds()
     for before, gap, after in zip([None, *gaps], gaps, [*gaps[1:], None], strict=False):
         continues = before is not None and runs.has_none_between(before, gap)
@@ -163,7 +163,7 @@ class _RunIndex:
         """Return the run that began at a time."""
         return None if time_us is None else self._by_begin.get(time_us)
 
-    def has_none_between(self, gap: Downtime, following: Downtime) -> bool:
+    def has_none_between(self, gap: RunGap, following: RunGap) -> bool:
         """Say whether no run separates two gaps, as when the resource is disabled or enabled while it is down."""
         return gap.end_us == following.begin_us and following.begin_us not in self._by_begin
 
@@ -187,7 +187,7 @@ def run_end_us(run: BoundedRun) -> int:
     return END_OF_TIME
 
 
-def _fact_of_gap(data: ClusterData, gap: Downtime, runs: _RunIndex, *, continues: bool) -> Fact:
+def _fact_of_gap(data: ClusterData, gap: RunGap, runs: _RunIndex, *, continues: bool) -> Fact:
     """Return the fact of a gap; one that `continues` another began when the resource was disabled or enabled."""
     following = runs.begun_at(gap.end_us)
     ended = None if continues else runs.ended_by(gap.begin_us)
@@ -216,7 +216,7 @@ def _fact_of_gap(data: ClusterData, gap: Downtime, runs: _RunIndex, *, continues
     return fact
 
 
-def _first_stopped_us(data: ClusterData, gap: Downtime) -> int | None:
+def _first_stopped_us(data: ClusterData, gap: RunGap) -> int | None:
     """Return by when a resource was down, for a gap that no known run precedes."""
     if gap.ran_before:
         return gap.begin_us

@@ -1,7 +1,5 @@
-"""The state of the cluster's services at the end of the files: what is down and since when, and what recovered."""
+"""The state of the cluster's services at the end of the files: what runs, and what is down."""
 
-from bisect import bisect_left, bisect_right
-from collections import defaultdict
 from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
@@ -15,23 +13,18 @@ from ha_report.cluster.config.lookups import (
     properties_of,
     resource_of,
 )
-from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
+from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
 from ha_report.copies.drbd_health import blocked_devices, degraded_devices
 from ha_report.history.degraded_and_flapping import Degraded, Flapping, degraded_clones, flapping_services
 from ha_report.history.disabled_periods import DISABLED, REMOVED
-from ha_report.history.downtime import DOWN, UNSURE, Downtime, downtime, gaps_of
 from ha_report.history.final_status import Members, last_status, members_of
 from ha_report.history.hidden_resources import hidden_resources
-from ha_report.history.last_state import current_away_periods, is_down_now, promoted_nowhere, resource_location
-from ha_report.history.log_times import merge_spans
+from ha_report.history.last_state import is_down_now, promoted_nowhere, resource_location
 from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause
 from ha_report.history.periods import history_of
-from ha_report.history.run_intervals import concurrent_runs
 from ha_report.history.statuses import statuses
-from ha_report.history.time_bounds import first_of
-from ha_report.times import microseconds
 
 # "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
 # shows what ran before.
@@ -43,8 +36,8 @@ class Outage(NamedTuple):
 
     name: str  # of a resource, or of the group whose members all have the same trouble
     trouble: OutageKind
-    since_us: int | None
-    failed_us: int | None  # its first failure, where the files do not show that it ran before
+    since_us: int | None = None
+    failed_us: int | None = None  # its first failure, where the files do not show that it ran before
     cause: PeriodCause | None = None
     group: str | None = None  # the group that contains the resource, and so is out of service, too
 
@@ -74,7 +67,7 @@ class ServiceState(NamedTuple):
     resources_running: int
     outages: tuple[Outage, ...]  # the most severe first
     disabled: tuple[str, ...]  # resources that target-role keeps stopped
-    recoveries: tuple[Recovery, ...]  # the longest first
+    recoveries: tuple[Recovery, ...] = ()  # the longest first
     hidden: int = 0  # resource instances that do not run, are not disabled, and are not named by the status
     fence_devices_down: tuple[str, ...] = ()
     resources_unknown: int = 0  # the number of resources whose state the files do not show
@@ -87,9 +80,7 @@ class ServiceState(NamedTuple):
     confirmed_us: int | None = None  # by the newest status, or by a later change; None if no status states its time
     drbd_blocked: tuple[str, ...] = ()  # the DRBD resources whose Primary cannot write
     drbd_degraded: tuple[str, ...] = ()  # the others that are not healthy
-    out_of_sync: tuple[
-        str, ...
-    ] = ()  # the resources with a running replica that does not follow; `present_state` adds them
+    out_of_sync: tuple[str, ...] = ()  # the resources with a running replica that does not follow
     failing_daemons: tuple[FailingDaemon, ...] = ()  # the summary adds them from the findings
 
     @property
@@ -108,7 +99,8 @@ class ServiceState(NamedTuple):
 def service_state(data: ClusterData, as_configured: frozenset[str] = frozenset()) -> ServiceState:
     """Return the state of all services at the end of the files; fence devices are counted, but are not services.
 
-    `as_configured` are resources that are stopped by design.  Outputs get them through `present_state` of placement/.
+    `as_configured` are resources that are stopped by design.  Outputs use `present_state` of incidents/, which adds
+    the times of the outages and the recoveries.
     """
     history = history_of(data)
     names = {base_name(instance.id) for instance in data.resources} | down_resources(data)
@@ -127,12 +119,11 @@ def service_state(data: ClusterData, as_configured: frozenset[str] = frozenset()
             running - {*_unmonitored_resources(data), *_promoted_but_failed(data), *_unpromoted_resources(data)}
         ),
         outages=_outages(data, as_configured),
-        stopped_as_configured=tuple(_collapse_groups(data, (name for name in stopped if name in as_configured))),
+        stopped_as_configured=tuple(collapse_groups(data, (name for name in stopped if name in as_configured))),
         is_fencing_down=_is_fencing_down(data, stopped),
         disabled=tuple(
-            _collapse_groups(data, (name for name in stopped if history.disabled_or_removed(name) == DISABLED))
+            collapse_groups(data, (name for name in stopped if history.disabled_or_removed(name) == DISABLED))
         ),
-        recoveries=_recoveries(data),
         hidden=max(hidden.missing - hidden.disabled, 0) if hidden else 0,
         fence_devices_down=tuple(name for name in stopped if is_fence_device_down(data, name)),
         resources_unknown=len(names) - len(stopped) - len(running),
@@ -225,7 +216,7 @@ def _is_fencing_down(data: ClusterData, stopped: list[str]) -> bool:
 
 
 def _outages(data: ClusterData, as_configured: frozenset[str]) -> tuple[Outage, ...]:
-    """Return the outages, the most severe first, then by time."""
+    """Return the outages, the most severe first."""
     troubles: dict[OutageKind, list[str]] = {
         "down": [name for name in down_resources(data) if is_down_now(data, name)],
         "runs twice": _running_twice(data),
@@ -238,9 +229,9 @@ def _outages(data: ClusterData, as_configured: frozenset[str]) -> tuple[Outage, 
     }
     ordered: list[Outage] = []
     for trouble, names in troubles.items():
-        services = _collapse_groups(data, sorted(set(names) - as_configured))
-        outages = (_service_outage(data, name, trouble, members) for name, members in services.items())
-        ordered += sorted(outages, key=lambda outage: END_OF_TIME if outage.since_us is None else outage.since_us)
+        for name in collapse_groups(data, sorted(set(names) - as_configured)):
+            group = group_of(data, name)
+            ordered.append(Outage(name, trouble, group=group.id if group else None))
     return tuple(ordered)
 
 
@@ -278,57 +269,7 @@ def _promoted_but_failed(data: ClusterData) -> list[str]:
     return [name for name in names if name not in healthy and name not in down_resources(data)]
 
 
-def _service_outage(data: ClusterData, name: str, trouble: OutageKind, members: list[str]) -> Outage:
-    """Return the outage of a service, dated by the first of its `members` that was affected."""
-    group = group_of(data, name)
-    outage = Outage(name, trouble, None, None, group=group.id if group else None)
-    if trouble == "runs twice":
-        lasting = (second for first, second in concurrent_runs(data) if first.end_us is second.end_us is None)
-        return outage._replace(
-            since_us=min((interval.begin_us for interval in lasting if interval.resource in members), default=None)
-        )
-    gaps = [gap for member in members for gap in gaps_of(data, member)[-1:] if _is_ongoing(gap)]
-    first = min(gaps, key=lambda gap: (not gap.ran_before, gap.begin_us), default=None)
-    if first is not None and (first.ran_before or first.cause != PeriodCause.FAILURE):
-        return outage._replace(since_us=first.begin_us, cause=first.cause)
-    lost = [current_away_periods(data, node) for member in members for node in resource_location(data, member).possibly]
-    lost_us = first_of(*(away[0].begin_us for away in lost if away and away[0].is_exact))
-    if first is None and lost_us is not None:
-        return outage._replace(since_us=lost_us, cause=PeriodCause.LOST_NODE)
-    failed = (operation for member in members for operation in failed_by_resource(data).get(member, ()))
-    failures = (microseconds(operation.time) for operation in failed if operation.time)
-    return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
-
-
-def _is_ongoing(gap: Downtime) -> bool:
-    return gap.end_us is None and gap.kind in (DOWN, UNSURE)
-
-
-def _recoveries(data: ClusterData) -> tuple[Recovery, ...]:
-    """Return the services that run again, each with its longest interruption; a group is out while a member is."""
-    still_down = {(group.id if (group := group_of(data, name)) else name) for name in down_resources(data)}
-    gaps: dict[str, list[Downtime]] = defaultdict(list)
-    for gap in downtime(data):
-        group = group_of(data, gap.resource)
-        if gap.end_us is not None and (group.id if group else gap.resource) not in still_down:
-            gaps[gap.resource].append(gap)
-    running = sorted(name for name in gaps if is_down_now(data, name) is False)
-    recoveries = [
-        _longest_interruption(name, [gap for member in members for gap in gaps[member]])
-        for name, members in _collapse_groups(data, running).items()
-    ]
-    return tuple(sorted(recoveries, key=lambda recovery: -recovery.longest_us))
-
-
-def _longest_interruption(name: str, gaps: list[Downtime]) -> Recovery:
-    """Return the longest interruption of a service.  Requested stops count only if there were no others."""
-    begins = sorted(gap.begin_us for gap in gaps if gap.cause != PeriodCause.REQUEST)
-    spans = list(merge_spans((gap.begin_us, gap.end_us or gap.begin_us) for gap in gaps))
-    unplanned = [(begin, end) for begin, end in spans if bisect_left(begins, begin) < bisect_right(begins, end)]
-    return Recovery(name, max(end - begin for begin, end in unplanned or spans), is_requested=not begins)
-
-
-def _collapse_groups(data: ClusterData, names: Iterable[str]) -> dict[str, list[str]]:
+def collapse_groups(data: ClusterData, names: Iterable[str]) -> dict[str, list[str]]:
     """Map each name to itself, or a group to its members if all of them are in `names`."""
     wanted = dict.fromkeys(names)
     services: dict[str, list[str]] = {}

@@ -7,11 +7,10 @@ from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of
-from ha_report.copies.gaps import lasting_gaps
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_down_now, promoted_nowhere
-from ha_report.history.service_state import ServiceState, impaired_resources, service_state
+from ha_report.history.service_state import impaired_resources
 from ha_report.knowledge.base import daemon_symptoms
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.cib_at_time import latest_evaluation
@@ -20,12 +19,6 @@ from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Rea
 NO_OWNER = ("0", "-1")
 _PERMANENT_EXCLUSIONS = ("location", "built-in-attribute", "opt-in", "discovery", "remote-node")
 _MAX_RESOURCES = 100  # each takes a walk through all others
-
-
-def present_state(data: ClusterData) -> ServiceState:
-    """Return the state of all services, in which those that are stopped as configured are not outages."""
-    out_of_sync = tuple(dict.fromkeys(gap.resource for gap in lasting_gaps(data)))
-    return service_state(data, frozenset(stopped_as_configured(data)))._replace(out_of_sync=out_of_sync)
 
 
 @per_cluster

@@ -6,13 +6,13 @@ from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.operations.folded_failures import failures as failures_of
 from ha_report.content.build_report import build_report
 from ha_report.diagnosis.engine import findings_of
-from ha_report.history.downtime import downtime
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import is_down_now, is_node_up, resource_location
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.run_intervals import concurrent_runs
-from ha_report.history.service_state import service_state
+from ha_report.incidents.present_state import present_state
+from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.incidents.story.build_story import fact_steps
 from ha_report.placement.moves import moves
 from reports.exports import report_json
@@ -53,7 +53,7 @@ def first_line(data):
 
 
 def gaps(data):
-    return [(gap.resource, seconds(gap.begin_us), seconds(gap.end_us)) for gap in downtime(data)]
+    return [(gap.resource, seconds(gap.begin_us), seconds(gap.end_us)) for gap in downtime_rows(data)]
 
 
 def requested(second, operation, node="blue", interval=0):
@@ -343,7 +343,7 @@ def test_a_resource_that_is_enabled_again_is_down_only_if_a_start_fails(read, fa
 def test_the_outage_of_a_group_begins_with_a_stop_on_request_that_a_failure_prolongs(read):
     ran = start(0, "ip"), start(1), scheduler(9, "Scheduling Node red for shutdown"), stop(10)
     cut_short = result(30, "monitor", 7, "ip"), stop(31, "ip"), start(40, "ip", "blue"), start(50, node="blue")
-    [recovery] = service_state(read(*ran, *cut_short, files={"crm.txt": GROUP})).recoveries
+    [recovery] = present_state(read(*ran, *cut_short, files={"crm.txt": GROUP})).recoveries
     assert (recovery.name, recovery.longest_us, recovery.is_requested) == ("site", at(50) - at(10), False)
 
 

@@ -7,8 +7,9 @@ from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.partitions import partitions
-from ha_report.history.downtime import downtime
+from ha_report.facts.model import FactKind
 from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, moves
+from ha_report.incidents.resource_downtime import downtime_rows, outage_periods
 from tests.support.cluster_data import DATA, copied, data_of
 
 SECOND = 1_000_000
@@ -32,13 +33,14 @@ def test_a_resource_that_moved_was_on_one_node_and_then_on_the_other():
 
 
 def test_it_was_down_from_the_failed_monitor_to_the_start_elsewhere():
-    gaps = {gap.resource: gap for gap in answer_of("address-removed-outside/positive", downtime)}
+    gaps = {gap.resource: gap for gap in answer_of("address-removed-outside/positive", downtime_rows)}
     assert (gaps["r_ip"].end_us - gaps["r_ip"].begin_us) / SECOND == pytest.approx(0.22, abs=0.01)
 
 
-def test_what_ran_on_a_node_that_is_lost_and_not_fenced_runs_nowhere():
-    gaps = answer_of("fencing-failed/positive", downtime)
-    assert {(gap.resource, gap.end_us) for gap in gaps} == {("r_ip", None), ("r_app", None)}
+def test_what_ran_on_a_node_that_is_lost_and_not_fenced_is_not_known_to_run():
+    periods = answer_of("fencing-failed/positive", outage_periods)
+    last = {name: (own[-1].fact.kind, own[-1].end_us) for name, own in periods.items()}
+    assert last == dict.fromkeys(["r_ip", "r_app"], (FactKind.UNSEEN, None))
 
 
 def test_what_both_parts_of_a_cluster_ran_is_told_with_its_time():
@@ -50,7 +52,7 @@ def test_what_both_parts_of_a_cluster_ran_is_told_with_its_time():
 
 
 def test_a_fence_device_is_missed_by_nobody():
-    assert "st_node01" not in {gap.resource for gap in answer_of("fencing-failed/positive-heartbeat", downtime)}
+    assert "st_node01" not in {gap.resource for gap in answer_of("fencing-failed/positive-heartbeat", downtime_rows)}
 
 
 def test_a_promotion_is_a_stay_in_another_role():

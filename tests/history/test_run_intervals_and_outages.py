@@ -6,10 +6,11 @@ from ha_report.cluster.build import build
 from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from ha_report.cluster.operations.old_records import may_all_be_recovered
-from ha_report.history.downtime import downtime
 from ha_report.history.last_state import has_outage, is_down_now, is_node_up, resource_location
 from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, possibly_running_periods
-from ha_report.history.service_state import impaired_resources, service_state
+from ha_report.history.service_state import impaired_resources
+from ha_report.incidents.present_state import present_state
+from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.times import SECOND
 from reports.exports.report_json import state_entry
 from tests.support.excerpts import (
@@ -40,7 +41,7 @@ def stays(log):
 
 
 def troubles(log):
-    return [(outage.name, outage.trouble) for outage in service_state(log).outages]
+    return [(outage.name, outage.trouble) for outage in present_state(log).outages]
 
 
 @pytest.mark.parametrize(
@@ -74,18 +75,18 @@ def test_a_stay_lasts_from_status_to_status_whatever_a_cib_without_a_status_has(
 
 def test_the_gaps_of_all_resources_are_in_order_of_time(read):
     log = read(start(0), start(1, "db"), stop(10, "db"), start(20, "db"), stop(30), start(40))
-    assert [(gap.resource, seconds(gap.begin_us)) for gap in downtime(log)] == [("db", 10), ("web", 30)]
+    assert [(gap.resource, seconds(gap.begin_us)) for gap in downtime_rows(log)] == [("db", 10), ("web", 30)]
 
 
 def test_a_start_in_the_instant_of_the_stop_makes_neither_a_gap_nor_a_double(read):
     log = read(start(0), stop(10), start(10, node="blue"))
-    assert (downtime(log), concurrent_runs(log)) == ((), ())
+    assert (downtime_rows(log), concurrent_runs(log)) == ([], ())
 
 
 def test_a_short_stay_on_a_second_node_is_a_double_and_leaves_no_gap(read):
     log = read(start(0), start(10, node="blue"), stop(20, node="blue"))
     assert [(first.node, second.node) for first, second in concurrent_runs(log)] == [("red", "blue")]
-    assert downtime(log) == ()
+    assert downtime_rows(log) == []
 
 
 @pytest.mark.parametrize(
@@ -205,7 +206,7 @@ def test_stopped_fence_devices_and_disabled_resources_are_listed_apart_by_name(r
     rows = [row(name, "Stopped", "stonith:fence_apc") for name in devices] + [row(name, "Stopped") for name in disabled]
     rows += [row("web", "Stopped"), row("guest", "Stopped", "ocf::pacemaker:remote")]
     configuration = "".join(f"primitive {name} apache meta target-role=Stopped\n" for name in disabled)
-    state = service_state(read(files={"status.txt": status(*rows), "crm.txt": configuration}))
+    state = present_state(read(files={"status.txt": status(*rows), "crm.txt": configuration}))
     assert (state.fence_devices_down, state.disabled) == (tuple(devices), tuple(disabled))
     assert [outage.name for outage in state.outages] == ["web"]
     assert state_entry(state)["fence_devices_down"] == list(devices)
@@ -238,7 +239,7 @@ def test_a_group_of_several_stands_for_its_members_if_all_are_down(read, configu
 
 
 def recoveries(log):
-    return [(recovery.name, recovery.longest_us / SECOND) for recovery in service_state(log).recoveries]
+    return [(recovery.name, recovery.longest_us / SECOND) for recovery in present_state(log).recoveries]
 
 
 def test_the_longest_interruption_comes_first_and_equal_ones_by_name(read):
@@ -253,10 +254,10 @@ def test_a_group_was_interrupted_for_as_long_as_any_member_was_down(read):
 
 
 def test_a_partition_that_healed_is_no_split(read):
-    assert not service_state(read(split(0), rejoined(100))).members.is_split
+    assert not present_state(read(split(0), rejoined(100))).members.is_split
 
 
 @pytest.mark.parametrize(("viewers", "is_split"), [(["red", "blue"], True), (["red"], False)])
 def test_a_partition_without_an_end_is_a_split_while_both_sides_are_known_to_be_up(read, viewers, is_split):
     shown = {f"{node}.txt": status(nodes=f"Online: [ {node} ]", dc=node) for node in viewers}
-    assert service_state(read(split(0), files=shown)).members.is_split is is_split
+    assert present_state(read(split(0), files=shown)).members.is_split is is_split

@@ -13,9 +13,9 @@ from ha_report.content.summary.told_incident import incident_verdict, told_incid
 from ha_report.history.last_state import is_down_now, resource_location
 from ha_report.history.service_state import FailingDaemon, ServiceState, down_resources
 from ha_report.incidents.model import Incident
+from ha_report.incidents.present_state import present_state
 from ha_report.incidents.their_findings import findings_by_number, findings_in
 from ha_report.logs.lines.line_map import in_original_lines
-from ha_report.placement.intended_stops import present_state
 from ha_report.results.finding import Finding
 from ha_report.times import utc
 from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict

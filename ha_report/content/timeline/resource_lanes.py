@@ -16,10 +16,11 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
 from ha_report.cluster.model.core import base_name
 from ha_report.content.timeline.node_lanes import Lines
-from ha_report.facts.corrected_runs import corrected_downtimes, corrected_run_intervals
-from ha_report.history.downtime import gaps_of
-from ha_report.history.periods import history_of
+from ha_report.facts.corrected_runs import corrected_run_intervals
+from ha_report.facts.effects import INTENDED_DOWNTIME
+from ha_report.facts.model import Fact, FactKind
 from ha_report.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods
+from ha_report.incidents.resource_downtime import outage_periods
 from ha_report.times import instant
 from reports.content.report_data import Bar, Lane, Mark
 
@@ -277,9 +278,9 @@ def outage_bars(data: ClusterData, lines: Lines, end_us: int) -> dict[str, list[
         if begin_us is not None and begin_us < end_us:
             bars[name].append(Bar(instant(begin_us), instant(min(until_us or end_us, end_us)), state, **more))
 
-    for name in history_of(data).periods.keys() - multi_node_resources(data):
-        for gap in corrected_downtimes(data, gaps_of(data, name)):
-            add(name, gap.begin_us, gap.end_us, gap.kind)
+    for name in outage_periods(data).keys() - multi_node_resources(data):
+        for outage in outage_periods(data)[name]:
+            add(name, outage.begin_us, outage.end_us, _outage_state(outage.fact))
     for first, second in concurrent_runs(data):
         until_us = min(first.end_us or end_us, second.end_us or end_us)
         add(first.resource, second.begin_us, until_us, "twice", quantity=2, evidence=lines.get(second.source))
@@ -293,6 +294,12 @@ def outage_bars(data: ClusterData, lines: Lines, end_us: int) -> dict[str, list[
             evidence=lines.get(period.source),
         )
     return bars
+
+
+def _outage_state(outage: Fact) -> str:
+    if outage.how in INTENDED_DOWNTIME:
+        return str(outage.how)
+    return "down" if outage.kind is FactKind.DOWN else "unsure"
 
 
 def subtract_bars(bars: Iterable[Bar], covers: Sequence[Bar]) -> list[Bar]:

@@ -17,12 +17,12 @@ from ha_report.cluster.time_tolerances import OLD_FINDING
 from ha_report.diagnosis.claim_subjects import affected_resources, failures_of_each, involves_node_loss
 from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.model import FactKind
-from ha_report.history.downtime import is_superseded
 from ha_report.history.last_state import is_down_now, is_node_up, resource_location
 from ha_report.history.later_recovery import cluster_recovered_after_finding
 from ha_report.history.remaining_effects import is_cleaned_up, starts_under_way
+from ha_report.history.run_gaps import is_superseded
 from ha_report.history.service_state import down_resources
 from ha_report.history.waiting_resources import waiting_for
 from ha_report.incidents.account.fault import is_about_fault
@@ -55,7 +55,7 @@ class OutageRelevance(IntEnum):
     KEEPS_ONE_DOWN = 0
     MAY_KEEP_ONE_DOWN = 1  # also if a resource has a second reason to be down, or no promoted instance
     NONE = 2
-    INSTANCE_IS_MISSING = 3  # the clone runs again, but not on that node
+    INSTANCE_IS_MISSING = 3  # the resource runs again, but cannot on that node
     OVER = 4
 
 
@@ -104,6 +104,8 @@ def ranks_of(data: ClusterData, claims: Mapping[int, Finding], rules: Mapping[st
             and all(is_cleaned_up(data, all_failures[index]) for index in failure_numbers)
         ):
             outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
+        if outage is OutageRelevance.OVER and later_incident_counts.get(id(finding)) == 0 and _left_ban(data, finding):
+            outage = OutageRelevance.INSTANCE_IS_MISSING
         is_old = is_outdated(data, finding) or _is_stale_monitor_failure(data, finding, latest)
         ranks[number] = Rank(
             urgency=_urgency(data, finding, rule, outage, is_old=is_old),
@@ -130,6 +132,15 @@ def _sequels(data: ClusterData, claims: Mapping[int, Finding]) -> set[int]:
             elif finding.basis is not Basis.NONE:
                 explained.add(incident.number)
     return {number for number, incident_number in later.items() if incident_number in explained}
+
+
+def _left_ban(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a claim explains why the takeover from a lost node failed, on a node that is still barred."""
+    troubles = incidents_about(data, finding)[-1].troubles
+    if finding.basis is Basis.NONE or finding.resource is None or not troubles or troubles[0].resource:
+        return False
+    bans = facts_of_resource(data, base_name(finding.resource), FactKind.BANNED)
+    return any(ban.lasts and ban.follows in finding.claim.facts for ban in bans)
 
 
 def _explains_outage(data: ClusterData, finding: Finding) -> bool:

@@ -13,7 +13,7 @@ from ha_report.facts.model import Fact, FactKind
 from ha_report.history.later_recovery import cluster_recovered_after_finding
 from ha_report.history.run_intervals import next_start
 from ha_report.history.time_bounds import is_same_or_later
-from ha_report.placement.intended_stops import present_state
+from ha_report.incidents.present_state import present_state
 from ha_report.results.finding import Aspect, Depth, Finding, Topic
 from ha_report.translation import Phrase
 

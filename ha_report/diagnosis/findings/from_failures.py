@@ -28,10 +28,10 @@ from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaro
 from ha_report.diagnosis.impact.untested_repairs import untested_repair_step
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.disabled_periods import REMOVED
-from ha_report.history.downtime import is_superseded
 from ha_report.history.last_state import resource_location
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
+from ha_report.history.run_gaps import is_superseded
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, rank_of
 from ha_report.logs.lines.message_form import is_mentioned
 from ha_report.results.finding import Aspect, Finding, Part, Tested

@@ -12,6 +12,10 @@ from tests.reports.sample_data import BEGIN_US, FAILED_START, VERSION, cluster_d
 from tests.reports.timeline.timelines import node, second, start, stop, timeline_of
 
 END = event(60, "x", kind="controller-state")
+PEER_BEGIN, PEER_END = (
+    event(time, "x", kind="controller-state", writer="node02", node="node02", file="node02/pacemaker.log")
+    for time in (0, 60)
+)
 
 
 def shown(**state):
@@ -45,8 +49,15 @@ def bars(made):
 )
 def test_a_resource_that_did_not_start_again_is_down_stopped_on_purpose_or_removed(facts, state):
     orphaned = state == "removed"
-    made = cluster_data([start(0, "node01"), stop(10, "node01"), END], facts=facts, **shown(orphaned=orphaned))
+    made = cluster_data(
+        [PEER_BEGIN, start(0, "node01"), stop(10, "node01"), END, PEER_END], facts=facts, **shown(orphaned=orphaned)
+    )
     assert bars(timeline_of(made)) == [("started", "node01", 0), (state, None, 10)]
+
+
+def test_a_stopped_resource_is_not_drawn_as_down_while_it_may_have_run_on_a_node_without_a_log():
+    made = cluster_data([start(0, "node01"), stop(10, "node01"), END], facts=configured("r_ip"), **shown())
+    assert bars(timeline_of(made)) == [("started", "node01", 0), ("unsure", None, 10)]
 
 
 def test_a_resource_that_no_file_shows_stopped_is_not_called_down():
@@ -82,7 +93,9 @@ def test_fencing_settles_that_a_resource_does_not_run():
 
 def test_a_resource_that_never_started_is_down_from_its_first_failed_start():
     failed = [FAILED_START._replace(time=second(number)) for number in (20, 10)]
-    made = cluster_data([event(0, "x", kind="controller-state"), END], failed_operations=failed, **shown())
+    made = cluster_data(
+        [PEER_BEGIN, event(0, "x", kind="controller-state"), END, PEER_END], failed_operations=failed, **shown()
+    )
     assert bars(timeline_of(made)) == [("down", None, 10)]
 
 
@@ -99,6 +112,11 @@ def test_a_group_that_never_ran_is_down_like_its_members():
     member = ConfiguredResource("r_ip", None, "primitive", {}, {}, (), (), Source("cib", 2), {})
     facts = [FileFacts("cib", "node01", None, Configuration("crm", (group, member)))]
     failed = [FAILED_START._replace(operation="monitor", time=second(10))]
-    made = cluster_data([event(0, "x", kind="controller-state"), END], failed_operations=failed, facts=facts, **shown())
+    made = cluster_data(
+        [PEER_BEGIN, event(0, "x", kind="controller-state"), END, PEER_END],
+        failed_operations=failed,
+        facts=facts,
+        **shown(),
+    )
     [lane] = timeline_of(made).resources
     assert [(bar.state, bar.begin) for bar in lane.bars] == [("down", second(10))]

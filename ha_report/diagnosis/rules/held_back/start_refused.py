@@ -12,8 +12,8 @@ from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_records import decided_finding
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
-from ha_report.history.downtime import downtime
 from ha_report.history.last_state import is_down_now
+from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Basis, Claim, Finding
@@ -24,7 +24,9 @@ from ha_report.wording.phrases import abbreviated_list, listed
 
 def down_since_us(data: ClusterData, names: Sequence[str]) -> int | None:
     """Return when the first of the resources stopped; None if no log shows it."""
-    return min((gap.begin_us for gap in downtime(data) if gap.end_us is None and gap.resource in names), default=None)
+    return min(
+        (gap.begin_us for gap in downtime_rows(data) if gap.end_us is None and gap.resource in names), default=None
+    )
 
 
 def not_started_finding(

@@ -1,4 +1,4 @@
-"""Finds when each resource ran on no node, why, and whether that was intended."""
+"""Finds the gaps between the runs of each resource.  The outage facts give them bounds; no output reads them."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -28,7 +28,7 @@ from ha_report.history.unobserved_runs import is_observed
 DOWN, UNSURE = "down", "unsure"
 
 
-class Downtime(NamedTuple):
+class RunGap(NamedTuple):
     """A period in which a resource ran on no node."""
 
     resource: str
@@ -40,30 +40,8 @@ class Downtime(NamedTuple):
     ran_before: bool = True  # False: the resource's first line is a failed start or a stop
 
 
-@per_cluster
-def downtime(data: ClusterData) -> tuple[Downtime, ...]:
-    """Return the times that a service was down after it had run; clones are left out, and so are stops by target-role."""
-    cloned = multi_node_resources(data)
-    outages = [
-        gap
-        for name, gaps in _gaps_by_resource(data).items()
-        if name not in cloned
-        for gap in gaps
-        if gap.ran_before
-        and gap.begin_us != gap.end_us
-        and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
-    ]
-    return tuple(sorted(outages, key=lambda gap: (gap.begin_us, run_intervals_of(data, gap.resource)[0].begin_us)))
-
-
-@per_cluster
-def gaps_of(data: ClusterData, resource: str) -> list[Downtime]:
-    """Return all times that a service ran nowhere, in order, as far as the files show when they began and ended."""
-    return [gap for gap in all_gaps_of(data, resource) if gap.begin_us != gap.end_us]
-
-
-def all_gaps_of(data: ClusterData, resource: str) -> list[Downtime]:
-    """Return the downtime of a service, including gaps of zero length in logs with whole seconds."""
+def gaps_of(data: ClusterData, resource: str) -> list[RunGap]:
+    """Return the gaps of a service in order, including those of zero length in logs with whole seconds."""
     return _gaps_by_resource(data).get(resource, [])
 
 
@@ -88,7 +66,7 @@ def is_superseded(data: ClusterData, resource: str, time_us: int) -> bool:
 
 
 @per_cluster
-def _gaps_by_resource(data: ClusterData) -> dict[str, list[Downtime]]:
+def _gaps_by_resource(data: ClusterData) -> dict[str, list[RunGap]]:
     history = history_of(data)
     return {
         name: [
@@ -110,7 +88,7 @@ def _intended_stops(data: ClusterData, name: str) -> Sequence[Span]:
     return spans
 
 
-def _gaps_between_runs(data: ClusterData, name: str) -> Iterator[Downtime]:
+def _gaps_between_runs(data: ClusterData, name: str) -> Iterator[RunGap]:
     intervals = run_intervals_of(data, name)
     first_run = intervals[0] if intervals else None
     until_us = first_run.begin_us if first_run else END_OF_TIME
@@ -169,13 +147,13 @@ def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
 
 def _gap_until_run(
     data: ClusterData, first: TimedResourcePeriod, interval: RunInterval | None, *, ran_before: bool
-) -> Iterator[Downtime]:
+) -> Iterator[RunGap]:
     """Yield the gap from the period `first` to `interval`, unless its end is unknown or the resource turned out to have kept running."""
     name, begin_us = first.resource, first.begin_us
     if interval is None:
         is_down = is_down_now(data, name)
         if is_down is not False:
-            yield Downtime(
+            yield RunGap(
                 resource=name,
                 begin_us=begin_us,
                 end_us=None,
@@ -190,7 +168,7 @@ def _gap_until_run(
     )
     if interval.first.is_exact and not (has_kept_running and interval.first.operation == "monitor"):
         kind = DOWN if is_observed(data, name, begin_us, interval.begin_us) else UNSURE
-        yield Downtime(
+        yield RunGap(
             resource=name,
             begin_us=begin_us,
             end_us=interval.begin_us,
@@ -201,7 +179,7 @@ def _gap_until_run(
         )
 
 
-def _split_by_intent(data: ClusterData, gap: Downtime, disabled_spans: Sequence[Span]) -> Iterator[Downtime]:
+def _split_by_intent(data: ClusterData, gap: RunGap, disabled_spans: Sequence[Span]) -> Iterator[RunGap]:
     """Yield a gap in parts: while the resource was meant to run, and while it was disabled or removed.
 
     The time needed to start a re-enabled resource counts as part of the intended stop, unless a start failed.
