@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds
@@ -103,6 +104,9 @@ def _downtime_within(incident: Incident, outage: ServiceOutage, period: tuple[in
 
     begin, end = outage.begin, outage.end or Bounds()
     least_us = outage.stopwatch.least_us(clipped(begin.latest_us), clipped(end.earliest_us))
-    most_us = outage.stopwatch.most_us(clipped(begin.earliest_us or period[0]), clipped(end.latest_us))
+    first_us = begin.earliest_us or period[0]
+    # One that may have begun just before the period counts whole, so that the total agrees with its row.
+    is_whole = begin.latest_us == clipped(begin.latest_us) and first_us >= period[0] - SETTLED
+    most_us = outage.stopwatch.most_us(first_us if is_whole else clipped(first_us), clipped(end.latest_us))
     certain_us = 0 if incident.may_be_planned else outage.length.earliest_us or 0
     return min(least_us, certain_us), most_us

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.changes.model import TICKET
+from ha_report.cluster.changes.model import CONSTRAINT, TICKET
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME
@@ -15,9 +15,12 @@ from ha_report.content.postmortem.prevention import prevention_statements
 from ha_report.content.postmortem.scope import PostmortemScope, scope_of
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import OUTAGES
-from ha_report.facts.model import FactKind, order_of
+from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.last_state import is_down_now
+from ha_report.incidents.account.commands import is_cluster_command
 from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.model import Incident
 from ha_report.incidents.outage_phases import PhaseKind
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
@@ -56,21 +59,33 @@ def postmortem_of(data: ClusterData, report: Report) -> Postmortem:
     """Return the postmortem of the incident that the headline of the report is about."""
     scope = scope_of(data, report)
     if report.verdict.severity != "error" and not (report.state.has_trouble or report.verdict.finding):
-        summary = paragraph([as_sentence(report.verdict.sentence), *_as_of_sentence(scope)])
-        return Postmortem(_title(scope, None), ((Phrase("Summary"), without_user_names(data, summary)),))
-    sections = {
+        title, sections = _title(scope, None), _quiet_sections(scope)
+    else:
+        title, sections = _title(scope, scope.onset_us), _incident_sections(scope)
+    nonempty = ((heading, without_user_names(data, blocks)) for heading, blocks in sections.items() if blocks)
+    return Postmortem(title, tuple(nonempty))
+
+
+def _quiet_sections(scope: PostmortemScope) -> dict[str, tuple[PostmortemBlock, ...]]:
+    return {
+        Phrase("Summary"): paragraph([as_sentence(scope.report.verdict.sentence), *_as_of_sentence(scope)]),
+        Phrase("Planned work"): bullets(impact.planned_interruptions(scope)),
+    }
+
+
+def _incident_sections(scope: PostmortemScope) -> dict[str, tuple[PostmortemBlock, ...]]:
+    return {
         Phrase("Summary"): (*paragraph(_summary_sentences(scope)), *paragraph(_as_of_sentence(scope))),
-        Phrase("Impact"): (*bullets(_impact_sentences(scope)), *paragraph(impact.range_explanation(scope))),
+        Phrase("Impact"): (
+            *bullets(_impact_sentences(scope)),
+            *paragraph([*impact.range_explanation(scope), *impact.isolation_caveat(scope)]),
+        ),
         Phrase("Timeline"): tuple(_timeline_blocks(scope)),
         Phrase("Cause"): tuple(cause_blocks(scope)),
         Phrase("Recovery"): paragraph(_recovery_statements(scope)),
         Phrase("What remains"): bullets(_remaining_problems(scope)),
         Phrase("To prevent a repeat"): bullets(prevention_statements(scope)),
     }
-    nonempty_sections = tuple(
-        (heading, without_user_names(data, blocks)) for heading, blocks in sections.items() if blocks
-    )
-    return Postmortem(_title(scope, scope.onset_us), nonempty_sections)
 
 
 def _title(scope: PostmortemScope, onset_us: int | None) -> str:
@@ -109,6 +124,8 @@ def _main_obstacle(scope: PostmortemScope) -> Statement | None:
         for link in links:
             fact = fact_with_id(scope.data, link.statement.facts[0])
             if (FactKind.BANNED if "cli-ban-" in str(fact.detail) else link.kind) is kind and fact.how != "failures":
+                if link.holds and scope.incident and any(outage.end is None for outage in scope.incident.outages):
+                    return link.statement._replace(text=Phrase("The recovery is held up by {obstacle}", obstacle=text))
                 return link.statement._replace(text=Phrase("The recovery was held up by {obstacle}", obstacle=text))
     return None
 
@@ -132,6 +149,9 @@ def _as_of_sentence(scope: PostmortemScope) -> Iterator[str]:
     if end_us := scope.report.state.time_us:
         words = {"time": TimeWord(end_us, dated=True), "zone": scope.report.zone.tzname(None)}
         yield Phrase("This report describes the state at {time}. All times are in {zone}.", **words)
+    if scope.incident and (count := len(incidents_of(scope.data))) > 1:
+        numbers = {"number": str(scope.incident.number), "all": f"{count:,}"}
+        yield Phrase("The records show {all} incidents; only number {number} is described here.", **numbers)
 
 
 def _impact_sentences(scope: PostmortemScope) -> Sequence[str | Statement]:
@@ -193,8 +213,15 @@ def _remaining_problems(scope: PostmortemScope) -> Iterator[str | Statement]:
     is_unresolved = any(link.kind in (FactKind.BANNED, *OUTAGES) for link in lasting) or scope.report.state.flapping
     if scope.incident and is_unresolved and has_cause(scope.finding):
         last_us = max(map(order_of, scope.incident.troubles), default=scope.incident.span[0])
-        if not facts_during(scope.data, (last_us, END_OF_TIME), FactKind.CHANGED):
+        changes = facts_during(scope.data, (last_us, END_OF_TIME), FactKind.CHANGED)
+        if not any(_may_correct(change, scope.incident) for change in changes):
             yield UNKNOWN_REPAIR
+
+
+def _may_correct(change: Fact, incident: Incident) -> bool:
+    """Say whether a change can have removed the cause.  Moving a service or clearing its failure does not."""
+    is_move = change.how == CONSTRAINT and any(word in str(change.detail) for word in ("cli-", " to move "))
+    return not incident.troubles or not (is_move or is_cluster_command(change))
 
 
 def _lost_redundancy(scope: PostmortemScope) -> Iterator[Statement]:

@@ -11,6 +11,8 @@ from ha_report.content.summary.healthy_headline import has_logs
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.time_bounds import is_later
+from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import ServiceOutage, total_length
 from ha_report.incidents.service_downtime import with_planned_stop
@@ -120,6 +122,29 @@ def range_explanation(scope: PostmortemScope) -> Iterator[str]:
             earliest=clock(first_us),
             latest=clock(last_us),
         )
+
+
+def isolation_caveat(scope: PostmortemScope) -> Iterator[Statement]:
+    """Yield that clients may have lost a service before it stopped, if it ran on a node that was cut off."""
+    main = scope.incident.main_outage if scope.incident else None
+    if scope.incident is None or main is None or not (node := main.facts[0].node):
+        return
+    split = next((fact for fact in scope.incident.troubles if fact.kind is FactKind.SPLIT), None)
+    if split and split.time_us and is_later(main.begin.earliest_us, split.time_us + APPROXIMATE_TIME):
+        text = Phrase(
+            "If the loss of contact also cut clients off from {node}, their outage began by {time}",
+            node=node,
+            time=time_formatter(scope.data)(split.time_us),
+        )
+        yield statement_of(text, [split])
+
+
+def planned_interruptions(scope: PostmortemScope) -> Iterator[Statement]:
+    """Yield for how long planned work interrupted each service."""
+    ended = (outage for work in planned_work_of(scope.data) for outage in work.outages if outage.end)
+    proven = (outage for outage in ended if outage.facts[0].kind is not FactKind.UNSEEN)
+    for service_outages in grouped(proven, lambda outage: outage.service).values():
+        yield _downtime_statement(scope, service_outages)
 
 
 def running_services(scope: PostmortemScope) -> list[Fact]:

@@ -31,6 +31,8 @@ def _measure(scope: PostmortemScope, role: LinkRole, fact: Fact) -> Phrase | Non
         return Phrase("Delay the start of the cluster software after a boot until a fencing has been confirmed")
     if fact.kind is FactKind.RAN_TWICE and _is_unfenced_split(scope):
         return Phrase("Make sure that fencing is enabled and works, so that only one side of a split runs a service")
+    if fact.kind is FactKind.FAILED and (fact.detail, fact.how) == ("stop", "timed out"):
+        return Phrase("Test that {resource} stops within its time limit, also under load", resource=fact.resource)
     if role is LinkRole.TRIGGER and fact.how in NODE_KINDS and has_cause(scope.finding):
         if _STOP_BY_HAND.search(str(fact.detail)):
             return Phrase("Before stopping anything by hand that the cluster relies on, put the server in standby")
@@ -48,6 +50,8 @@ def _is_unfenced_split(scope: PostmortemScope) -> bool:
 def _measure_against_obstacle(scope: PostmortemScope, fact: Fact) -> Phrase | None:
     if fact.kind is FactKind.MAINTENANCE:
         return Phrase("End maintenance mode as soon as the work is done, and watch the services while it lasts")
+    if fact.kind is FactKind.STANDBY or (fact.kind is FactKind.ABSENT and fact.how == "request"):
+        return Phrase("Before taking a server out, check that the others can run every service; bring it back promptly")
     if fact.detail and "cli-ban-" in fact.detail:
         return Phrase("Clear each manual move or ban when the work is done, or give it a lifetime")
     first = scope.incident.troubles[0] if scope.incident and scope.incident.troubles else fact

@@ -32,9 +32,9 @@ class PostmortemScope(NamedTuple):
 
     @property
     def onset_us(self) -> int | None:
-        """When the fault happened; None if the files do not show that."""
+        """When the incident began, as the list has it; None if the files do not show that."""
         if self.incident:
-            return self.account.fault.link.time.time_us or self.incident.begin.time_us
+            return self.incident.begin.time_us or self.account.fault.link.time.time_us
         return microseconds(self.finding.time) if self.finding and self.finding.time else None
 
 

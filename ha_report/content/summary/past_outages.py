@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import FactKind, order_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
@@ -30,7 +32,9 @@ def _lines(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iter
     outages = [with_planned_stop(data, outage) for incident in incidents for outage in incident.outages]
     still_down = {outage.service for outage in outages if outage.end is None}
     if past := [outage for outage in outages if outage.service not in still_down and _is_proven(outage)]:
-        yield StateLine("plain", label, _text(data, past), ids_of(fact for each in past for fact in each.facts))
+        yield StateLine(
+            "plain", label, _text(data, past, incidents[0]), ids_of(fact for each in past for fact in each.facts)
+        )
 
 
 def _is_proven(outage: ServiceOutage) -> bool:
@@ -38,18 +42,23 @@ def _is_proven(outage: ServiceOutage) -> bool:
     return any(fact.kind is not FactKind.UNSEEN and (fact.node or not fact.follows) for fact in outage.facts)
 
 
-def _text(data: ClusterData, outages: Sequence[ServiceOutage]) -> str:
+def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) -> str:
     """Return the service that was hit hardest with its downtime, as the list has it, and then the others."""
     longest = max(outages, key=lambda outage: likely_length_us(outage.length))
     names = list(dict.fromkeys(outage.service for outage in (longest, *outages)))
-    time = time_formatter(data)(longest.begin.latest_us or order_of(longest.facts[0]))  # it was surely down then
+    down_us = longest.begin.latest_us or order_of(longest.facts[0])  # it was surely down then
     own = [outage for outage in outages if outage.service == longest.service]
     words = {
         "names": longest.service,
         "length": including_planned_stop(for_how_long(total_length(outage.length for outage in own)), own),
-        "time": time,
+        "time": time_formatter(data)(down_us),
     }
-    if len(own) == 1:
+    # The list dates an incident by its first trouble.  Another time for its beginning would seem to contradict that.
+    began_later = longest in first.outages and down_us - (first.begin.time_us or END_OF_TIME) > APPROXIMATE_TIME
+    if len(own) == 1 and began_later and longest.end and longest.end.latest_us and words["length"]:
+        what = Phrase.joined([longest.service, words["length"]], ", ")
+        text = Phrase("{what}, until {time}", what=what, time=time_formatter(data)(longest.end.latest_us))
+    elif len(own) == 1:
         text = Phrase("{names}, {length|} around {time}", **words)
     elif words["length"]:
         text = Phrase("{names}, {often}, {length} in all, longest around {time}", often=how_often(len(own)), **words)

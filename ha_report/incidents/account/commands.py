@@ -13,6 +13,12 @@ _CONFIRM = lazy_compile(r"\b(?:stonith_admin (?:--confirm|-C)|pcs stonith confir
 _CLEAN_UP = lazy_compile(r"\b(?:crm_resource .*(?:--cleanup|-C)|(?:crm|pcs) resource cleanup)\b")
 _STOP = lazy_compile(r"\bsystemctl stop (?:pacemaker|corosync)(?![\w-])|\b(?:crm|pcs) cluster stop\b")
 _START = lazy_compile(r"\bsystemctl start (?:pacemaker|corosync)(?![\w-])|\b(?:crm|pcs) cluster start\b")
+_CLUSTER_TOOL = lazy_compile(r" sudo (?:crm|pcs|cibadmin|stonith_admin)")
+
+
+def is_cluster_command(change: Fact) -> bool:
+    """Say whether a change is the run of one of the cluster's tools, which shows in its effects."""
+    return change.how == COMMAND and _CLUSTER_TOOL.search(str(change.detail)) is not None
 
 
 def confirming_command(data: ClusterData, confirmation: Fact) -> Fact | None:

@@ -8,8 +8,7 @@ from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.files.safe_regex import lazy_compile
-from ha_report.incidents.account.commands import confirming_command, joining_command
+from ha_report.incidents.account.commands import confirming_command, is_cluster_command, joining_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course import RecoveryCourse
@@ -21,7 +20,6 @@ from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_end, describe_start, group_similar, statement_of
 
 _MAX_TRIGGERS, _MAX_CHANGES, _MAX_CLEAN_UPS = 2, 3, 2  # the latest of each
-_CLUSTER_TOOL = lazy_compile(r" sudo (?:crm|pcs|cibadmin|stonith_admin)")  # these show in their effects
 
 
 def trigger_links(data: ClusterData, incident: Incident, fault: Finding | None) -> Iterator[AccountLink]:
@@ -133,7 +131,7 @@ def _changes_before(data: ClusterData, incident: Incident, end_us: int) -> list[
     edits = {source for fact in changes if fact.how == FILE for source in fact.sources}
 
     def is_repair(change: Fact) -> bool:
-        if change.how == COMMAND and (_CLUSTER_TOOL.search(str(change.detail)) or edits.intersection(change.sources)):
+        if change.how == COMMAND and (is_cluster_command(change) or edits.intersection(change.sources)):
             return False
         if change.how in NODE_KINDS:
             return change.node in nodes

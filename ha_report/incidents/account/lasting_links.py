@@ -31,13 +31,16 @@ def lasting_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
     """Yield what holds at the end, outages first.  A ban is an obstacle while a service is down, and else aftermath."""
     present = present_facts(data, incident)
     is_down = any(fact.kind in OUTAGES for fact in present)
+    is_service_down = any(fact.kind in OUTAGES and is_user_service(data, str(fact.resource)) for fact in present)
     statements = {each.text: each for each in describe_facts(present, time_formatter(data))}
     for statement in statements.values():
         facts = [fact_with_id(data, fact_id) for fact_id in statement.facts]
         first = facts[0]
         if first.kind in _RUNS and not is_down:
             role = LinkRole.RESPONSE
-        elif is_down and (first.kind in _OBSTACLES or (first.kind is FactKind.ABSENT and first not in incident.facts)):
+        elif is_service_down and (
+            first.kind in _OBSTACLES or (first.kind is FactKind.ABSENT and first not in incident.facts)
+        ):
             role = LinkRole.OBSTACLE
         else:
             role = LinkRole.AFTERMATH

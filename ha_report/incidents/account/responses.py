@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
-from ha_report.facts.all_facts import facts_following, facts_of
+from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of
 from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.commands import clearing_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
@@ -95,11 +95,28 @@ def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, m
     parts.sort(key=lambda part: part.span[1])
     service = service_of(data, str(arrival.resource))
     names = [str(part.resource) for part in parts]
+    is_direct = sum(fact.resource == arrival.resource for fact in outage.facts) == 1
+    if service and is_direct and _all_came_up_on(data, outage, service.resources, arrival.node):
+        ends_us = {fact.resource: fact.span[1] for fact in outage.facts}
+        names = sorted(service.resources, key=lambda name: ends_us[name])
     if service is None or len(names) == 1 or outage.service in names or set(names) != set(service.resources):
         return parts
     if len(names) > _MAX_NAMED_PARTS:
         return [arrival._replace(resource=outage.service)]
     return [arrival._replace(resource=Phrase("{what} ({why})", what=outage.service, why=listed(names)))]
+
+
+def _all_came_up_on(data: ClusterData, outage: ServiceOutage, parts: Sequence[str], node: str | None) -> bool:
+    """Say whether all parts of a service left one node and came up on `node`, some perhaps by a detour."""
+    by_part = grouped(outage.facts, lambda fact: fact.resource)
+    if (
+        outage.service in parts
+        or by_part.keys() != set(parts)
+        or len({facts[0].node for facts in by_part.values()}) > 1
+    ):
+        return False
+    runs = (run_after(data, facts[-1]) for facts in by_part.values())
+    return all(run is not None and run.node == node for run in runs)
 
 
 def _brief(arrival: Fact, former_node: str | None) -> str:
@@ -157,8 +174,8 @@ def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
     """Yield the end of a ban that neither a logged clean-up nor the restart of its node explains."""
     restarted = {fact.node for fact in incident.facts if fact.kind in (FactKind.ABSENT, FactKind.FENCED)}
     failures = (fact for fact in incident.troubles if fact.kind is FactKind.FAILED and fact.node not in restarted)
-    latest = {(fact.resource, fact.node): fact for fact in failures}.values()
-    uncleared = (fact for fact in latest if not facts_following(data, fact, FactKind.CLEANED_UP))
+    latest = {(fact.resource, fact.node): fact for fact in failures}
+    uncleared = (fact for fact in latest.values() if not facts_following(data, fact, FactKind.CLEANED_UP))
     bans = [
         ban
         for fact in uncleared
@@ -167,6 +184,15 @@ def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
     ]
     for facts in group_similar(bans, by_end=True):
         if command := clearing_command(data, facts[0]):
-            yield link_of(LinkRole.REPAIR, command.begin, describe_start([command], None), [command])
+            yield _clearing_link(command, fact_with_id(data, str(facts[0].follows)))
         elif facts[0].end and (statement := describe_end(facts, None)):
             yield link_of(LinkRole.RESPONSE, facts[0].end, statement, facts)._replace(label=Phrase("Ban lifted"))
+
+
+def _clearing_link(command: Fact, failure: Fact) -> AccountLink:
+    """Tell the clean-up that ended a ban, and whether the failure came back."""
+    statement = describe_start([command], None)
+    if failure.occurrences > 1 and failure.span[1] > order_of(command):
+        text = Phrase("{what}, but {resource} failed again", what=statement.text, resource=failure.resource)
+        statement = statement_of(text, [command, failure])
+    return link_of(LinkRole.REPAIR, command.begin, statement, [command])

@@ -102,3 +102,52 @@ def test_the_bars_of_a_chart_have_their_own_lengths_and_reach_the_recovery():
     bars = re.findall(r"interrupted for (.*) s :crit, .* (\S+)\.\d+", documents("spool-and-ban", 1)["report"])
     assert sum(float(length) for length, _ in bars) < 41
     assert bars[-1][1] == "12:59:24"
+
+
+def test_a_clean_up_that_did_not_help_says_so_and_the_cause_remains():
+    assert "failed again" in only_line(section("spool-and-ban", "Timeline"), "--cleanup")
+    assert "yet to be corrected" in section("spool-and-ban", "What remains")
+
+
+def test_an_outage_that_may_have_begun_just_before_the_logs_has_one_figure():
+    row, total = re.findall(r"\d+ s to \d+ s", run("list", "spool-and-ban"))
+    assert row == total
+
+
+def test_the_first_step_removes_what_still_bars_the_spare_node():
+    assert "/etc/radio/encoder.conf" in only_line(run("show", "latent-typo"), " 1. ")
+
+
+def test_a_service_whose_parts_took_detours_comes_back_as_one():
+    assert "g_onair" in only_line(section("latent-typo", "Timeline"), "started again on node01")
+
+
+def test_an_outage_that_began_long_after_the_fault_is_dated_by_its_end():
+    assert "until 13:07:36" in only_line(run("show", "wrong-link"), "Was down")
+    assert "until 13:07:36" in section("wrong-link", "Impact")
+
+
+def test_clients_may_have_lost_a_node_that_was_cut_off_before_its_services_stopped():
+    assert "13:07:03" in only_line(section("wrong-link", "Impact"), "clients")
+    assert "clients" not in section("latent-typo", "Impact")
+
+
+def test_the_postmortem_dates_an_incident_as_the_list_does():
+    [when] = re.findall(r"^1 +(\S+ \S+)", run("list", "test-listener"), re.MULTILINE)
+    assert documents("test-listener", 1)["postmortem"].splitlines()[0].endswith(when)
+
+
+def test_the_postmortem_says_that_there_are_other_incidents_and_what_still_holds_this_one_up():
+    summary = section("stale-failcount", "Summary", 2)
+    assert "2 incidents" in summary
+    assert "is held up" in summary
+
+
+@pytest.mark.parametrize(("case", "measure"), [("drain-hangs", "encoder stops"), ("quorum", "taking a server out")])
+def test_a_hung_stop_and_a_missing_spare_have_measures(case, measure):
+    assert measure in section(case, "To prevent a repeat")
+
+
+def test_the_postmortem_of_a_healthy_period_has_the_planned_interruptions(tmp_path):
+    run("analyze", "planned-reboot", "-o", str(tmp_path))
+    assert "2 interruptions" in (tmp_path / "postmortem.md").read_text().partition("## Planned work")[2]
