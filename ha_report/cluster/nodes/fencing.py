@@ -10,6 +10,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
+    START_OF_TIME,
     TimeIndex,
     any_between,
     between,
@@ -34,6 +35,7 @@ from ha_report.cluster.time_tolerances import (
     MAX_FENCING_RETRY_GAP,
     ONE_MOMENT,
     ROUNDING,
+    SETTLED,
 )
 from ha_report.files.safe_regex import lazy_compile
 
@@ -113,12 +115,18 @@ def fencings(data: ClusterData) -> tuple[Fencing, ...]:
     by_node: dict[str, list[TimedEvent]] = {}
     for source in sources:
         by_node |= {node: events for node, events in source.items() if node not in by_node}
-    attempts = [
-        _build_fencing(data, node, run)
-        for node, events in by_node.items()
-        for run in in_runs(events, partial(_continues_fencing, data, node))
-    ]
+    attempts = [fencing for node, events in by_node.items() for fencing in _fencings_of(data, node, events)]
     return tuple(sorted(attempts, key=lambda fencing: fencing.begin_us))
+
+
+def _fencings_of(data: ClusterData, node: str, results: list[TimedEvent]) -> Iterator[Fencing]:
+    """Yield the fencings of a node.  A request that has succeeded does not explain a later success."""
+    fulfilled = None
+    for run in in_runs(results, partial(_continues_fencing, data, node)):
+        request = _request_of(data, node, run[0].time_us)
+        if any(map(fencing_succeeded, run)):
+            request, fulfilled = None if request == fulfilled else request, request
+        yield _build_fencing(data, node, run, request)
 
 
 def is_unfencing(event: Event) -> bool:
@@ -224,6 +232,8 @@ def _continues_fencing(data: ClusterData, node: str, run: list[TimedEvent], even
     has_rejoined = any_between(join_times(data, node), last_us + ROUNDING, time_us - ROUNDING)
     if not _ends_in_success(run):
         return not has_rejoined
+    if event.program == STATUS_ONLY_PROGRAM and time_us - last_us > SETTLED:
+        return False  # unlike a log, a status does not repeat a result later
     requests = _request_times(data, node)
     is_new_fencing = any_between(requests, last_us + 1, time_us) if requests else not fencing_succeeded(event)
     return not (is_new_fencing or has_rejoined) or time_us - last_us <= ONE_MOMENT
@@ -235,12 +245,11 @@ def _ends_in_success(run: list[TimedEvent]) -> bool:
     return any(map(fencing_succeeded, between(run, end_us - ONE_MOMENT, end_us)))
 
 
-def _build_fencing(data: ClusterData, node: str, run: list[TimedEvent]) -> Fencing:
+def _build_fencing(data: ClusterData, node: str, run: list[TimedEvent], request: FenceRequest | None) -> Fencing:
     successes = [event for event in run if fencing_succeeded(event)]
     if successes:  # a failure after them only reports a request that the success had made needless
-        run = between(run, 0, successes[-1].time_us)
+        run = between(run, START_OF_TIME, successes[-1].time_us)
     begin, end = run[0].time_us, run[-1].time_us
-    request = _request_of(data, node, begin)
     since_us = begin - FENCE_DEVICE_TO_RESULT
     if request:
         since_us = max(since_us, request.time_us - ROUNDING)
