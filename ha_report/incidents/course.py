@@ -28,6 +28,7 @@ from ha_report.incidents.outage_phases import (
     PhaseStretch,
     maintenance_before,
     noticed_trouble,
+    phase_weight_us,
     phases_of,
 )
 from ha_report.times import SECOND
@@ -80,7 +81,7 @@ def _course_of_outage(data: ClusterData, incident: Incident, outage: ServiceOuta
     phases = phases_of(data, incident, outage)
     if not phases:
         return RecoveryCourse()
-    longest = max(phases, key=lambda phase: likely_length_us(phase.length))
+    longest = max(phases, key=lambda phase: phase_weight_us(phase.kind, phase.length))
     explained = [phase for phase in phases if phase is longest or _is_notable(phase)]
     if outage.end is None:  # what matters is what it still waits for
         explained = [phase for phase in phases if phase.kind in _WAITS and phase.last.end_us == data.window_us[1]]

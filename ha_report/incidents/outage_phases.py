@@ -9,13 +9,13 @@ from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, eve
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, ONE_SCHEDULER_RUN, ROUNDING, SETTLED
-from ha_report.facts.all_facts import facts_during
+from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset, absence_at
 from ha_report.history.log_times import merge_spans
 from ha_report.history.time_bounds import Bounds, first_of, last_of
-from ha_report.incidents.model import Incident, ServiceOutage, total_length
+from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, total_length
 from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
@@ -67,6 +67,15 @@ class OutagePhase(NamedTuple):
     last: PhaseStretch
 
 
+def phase_weight_us(kind: PhaseKind, length: Bounds) -> int:
+    """Return the length by which phases are compared and drawn.
+
+    The cluster's own work took its whole time, even if the service may have answered during a part of it.
+    """
+    is_work = kind is PhaseKind.FENCING or kind in _KIND_BY_OPERATION.values()
+    return length.latest_us if is_work and length.latest_us else likely_length_us(length)
+
+
 def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> list[OutagePhase]:
     """Return the phases in the order in which they began; none if the logs do not show the outage.
 
@@ -74,15 +83,20 @@ def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> l
     """
     begin_us = first_of(*outage.begin)
     end_us = outage.end.latest_us if outage.end else data.window_us[1]
+    if outage.end and end_us is None and _is_near_end_of_files(data, outage.end.earliest_us):
+        end_us = data.window_us[1]  # its last start has no result yet
     first, trouble = outage.facts[0], noticed_trouble(incident, outage)
-    if end_us is None or begin_us is None or first.kind is FactKind.UNSEEN or not (trouble or first.node):
+    was_seen_to_stop = first.node is not None and first.kind is not FactKind.UNSEEN
+    if end_us is None or begin_us is None or not (trouble or was_seen_to_stop):
         return []
     work = [*_fencings(data, incident), *_operations(data, outage, begin_us, end_us)]
     if not work:
         return []
+    work += _later_losses(data, outage)
     stretches, reached_us = [], begin_us
-    if trouble and _had_to_be_noticed(trouble, outage) and _noticed_us(data, trouble, begin_us) > begin_us:
-        reached_us = min(_noticed_us(data, trouble, begin_us), end_us)
+    if trouble and _had_to_be_noticed(trouble, outage):
+        reached_us = max(begin_us, min(_noticed_us(data, trouble, work, begin_us), end_us))
+    if reached_us > begin_us:
         stretches.append(PhaseStretch(PhaseKind.DETECTION, begin_us, reached_us))
     stretches += _explained(data, outage, list(_in_sequence(data, outage, work, reached_us, end_us)))
     lengths = _downtimes_in(stretches, outage)
@@ -102,7 +116,7 @@ def _had_to_be_noticed(trouble: Fact, outage: ServiceOutage) -> bool:
     if trouble.kind is FactKind.FAILED:
         return trouble.detail in (None, "monitor")
     is_ordered = trouble.how in (Onset.FENCED.value, Onset.REQUEST.value)
-    return not is_ordered and trouble.span[0] <= order_of(outage.facts[0]) + ROUNDING
+    return not is_ordered and trouble.span[0] <= last_of(order_of(outage.facts[0]), outage.begin.latest_us) + ROUNDING
 
 
 def _downtimes_in(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> dict[PhaseStretch, Bounds]:
@@ -154,10 +168,8 @@ def noticed_trouble(incident: Incident, outage: ServiceOutage) -> Fact | None:
         if fact.kind is FactKind.FAILED and since_us <= order_of(fact) <= begin_us:
             return fact
         is_cause = fact.detail == "monitor" and fact.id == outage.facts[0].follows
-        if is_cause and any(
-            since_us <= time_us < outage.facts[0].span[1] for time_us in (order_of(fact), fact.span[1])
-        ):
-            return fact  # the last of repeated failures, or one after an exit that systemd had logged
+        if is_cause and since_us <= fact.span[1] and order_of(fact) < outage.facts[0].span[1]:
+            return fact  # one of repeated failures, or one after an exit that systemd had logged
     return None
 
 
@@ -171,14 +183,24 @@ def maintenance_before(data: ClusterData, failure: Fact, outage: ServiceOutage) 
     return next((fact for fact in ended if fact.node in (None, failure.node)), None)
 
 
-def _noticed_us(data: ClusterData, trouble: Fact, begin_us: int) -> int:
+def _noticed_us(data: ClusterData, trouble: Fact, work: Sequence[PhaseStretch], begin_us: int) -> int:
     if trouble.kind is FactKind.FAILED and order_of(trouble) < begin_us - ROUNDING:
-        return trouble.span[1]  # the last of repeated failures
+        # Of repeated failures, only the first and the last have a time; the others are known by the stop after them.
+        stops = (part for part in work if part.kind is PhaseKind.STOPPING and part.begin_us >= begin_us)
+        return min([trouble.span[1], *(part.begin_us for part in stops)])
     if trouble.kind is FactKind.ABSENT and trouble.node:
         absence = absence_at(data, trouble.node, order_of(trouble))
         if absence and absence.noticed_us:
             return absence.noticed_us
     return order_of(trouble)
+
+
+def _later_losses(data: ClusterData, outage: ServiceOutage) -> Iterator[PhaseStretch]:
+    """Yield the time that it took to miss a node that crashed with further parts of a service."""
+    for fact_id in dict.fromkeys(fact.follows for fact in outage.facts if fact.follows):
+        cause = fact_with_id(data, fact_id)
+        if cause.how == Onset.ABRUPT.value and fact_id != outage.facts[0].follows:
+            yield PhaseStretch(PhaseKind.DETECTION, order_of(cause), _noticed_us(data, cause, (), order_of(cause)))
 
 
 def _fencings(data: ClusterData, incident: Incident) -> Iterator[PhaseStretch]:
@@ -215,6 +237,20 @@ def _operations(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us:
                 requested_us = requested.pop(key, event.time_us)
                 took_us = outage.stopwatch.least_us(requested_us, event.time_us)
                 yield PhaseStretch(kind, requested_us, event.time_us, event, took_us)
+        for (_, operation), requested_us in requested.items():
+            if operation == "start" and _is_still_starting(data, outage, name, requested_us):
+                yield PhaseStretch(PhaseKind.STARTING, requested_us, end_us)
+
+
+def _is_still_starting(data: ClusterData, outage: ServiceOutage, resource: str, requested_us: int) -> bool:
+    """Say whether the files end during a start, rather than lack its result."""
+    is_open = any(fact.resource == resource and fact.end == Bounds(requested_us, None) for fact in outage.facts)
+    return is_open and _is_near_end_of_files(data, requested_us)
+
+
+def _is_near_end_of_files(data: ClusterData, time_us: int | None) -> bool:
+    end_us = data.window_us[1]
+    return time_us is not None and end_us is not None and end_us - time_us <= SETTLED
 
 
 @per_cluster
@@ -248,13 +284,18 @@ def _is_wait(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us: in
     return any(fact.span[1] <= end_us for fact in obstacles)
 
 
+def _may_have_run(outage: ServiceOutage, span: tuple[int, int]) -> bool:
+    """Say whether a service was merely out of sight, as on a node that was cut off."""
+    return all(fact.kind is FactKind.UNSEEN for fact in outage.facts if fact.span[0] <= sum(span) // 2)
+
+
 def _explained(data: ClusterData, outage: ServiceOutage, stretches: Sequence[PhaseStretch]) -> Iterator[PhaseStretch]:
     """Yield the stretches, with the pauses marked in which the service could run nowhere."""
     pauses = [part for part in stretches if part.kind is PhaseKind.UNKNOWN]
     longest = sorted(pauses, key=lambda part: part.length_us)[-_MAX_PAUSES:]
     for part in stretches:
         span = part.begin_us, part.end_us
-        if part not in longest or not why_nowhere(data, outage, span):
+        if part not in longest or _may_have_run(outage, span) or not why_nowhere(data, outage, span):
             yield part
             continue
         lifted_us = min([part.end_us, *(fact.span[1] for fact in obstacles_during(data, outage, span))])

@@ -96,6 +96,8 @@ def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whol
     if whole.begin.earliest_us is None and whole.node is None and whole.follows:
         whole = whole._replace(begin=Bounds(_created_us(data, whole), whole.begin.latest_us))
     counted = [since_failed_check(data, fact) for fact in facts]
+    if lost_since := _loss_after_last_record(data, facts):
+        counted[0], whole = counted[0]._replace(begin=lost_since), whole._replace(begin=lost_since)
     if dead_since := _local_instance_failure(data, facts):
         counted[0], whole = counted[0]._replace(begin=dead_since), whole._replace(begin=dead_since)
     begin = within(
@@ -114,6 +116,20 @@ def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whol
         elapsed=elapsed,
         stopwatch=whole.stopwatch,
     )
+
+
+def _loss_after_last_record(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
+    """Return when a service went down with its node, if one part is unseen only because the logs begin late.
+
+    The other parts ran until then, so the outage does not reach back to that part's last record.
+    """
+    first, *others = facts
+    logs_begin_us = data.window_us[0]
+    if first.kind is not FactKind.UNSEEN or not others or logs_begin_us is None:
+        return None
+    lost = others[0]
+    is_same_loss = lost.follows == first.follows and lost.how == PeriodCause.LOST_NODE.value
+    return lost.begin if is_same_loss and order_of(first) < logs_begin_us <= lost.span[0] else None
 
 
 def _local_instance_failure(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
@@ -150,9 +166,19 @@ def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
     if outage.follows is None or outage.begin.latest_us is None:
         return outage
     cause = fact_with_id(data, outage.follows)
+    if cause.kind is FactKind.FAILED and cause.detail in ("stop", "demote"):
+        cause = _check_before(data, cause, outage) or cause
     if cause.detail == "monitor" and outage.span[0] <= cause.span[1] < outage.begin.latest_us:
         return outage._replace(begin=Bounds(outage.begin.earliest_us, cause.span[1]))
     return outage
+
+
+def _check_before(data: ClusterData, failed_stop: Fact, outage: Fact) -> Fact | None:
+    """Return the failed monitor that made the cluster try a stop."""
+    since_us = outage.begin.earliest_us
+    failures = facts_during(data, (since_us, order_of(failed_stop)), FactKind.FAILED) if since_us else []
+    wanted = failed_stop.resource, failed_stop.node, "monitor"
+    return next((fact for fact in failures if (fact.resource, fact.node, fact.detail) == wanted), None)
 
 
 def _certain_downtime_us(data: ClusterData, facts: Sequence[Fact]) -> int | None:

@@ -6,19 +6,16 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink, LinkRole
-from ha_report.incidents.course import RecoveryCourse
-from ha_report.incidents.model import likely_length_us
-from ha_report.results.finding import Finding
+from ha_report.results.finding import Basis, Finding
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import parts_beside_proof
 from reports.findings.labelled_parts import LabelledParts, parts_not_in_account, short_title
+from reports.html.outage_bar import OutageBar, notes_on_time, outage_bar
 from reports.incident_list.account_rows import AccountRow, account_row, main_links
-from reports.incident_list.entry_texts import downtime_text, phase_texts_by_kind, recovery_rows
 from reports.incident_list.model import IncidentEntry
 from reports.summary.summary_data import Verdict
 from reports.text.formatting import common_day
@@ -38,27 +35,12 @@ class LinkBox(NamedTuple):
     @property
     def is_wide(self) -> bool:
         """Whether it needs more room than a few short words do."""
-        return bool(self.detail) or any(len(word) >= LONG_NAME for word in self.link.label.split())
+        return bool(self.detail) or self.has_long_name
 
-
-class BarPhase(NamedTuple):
-    """A phase in the bar of an outage."""
-
-    kind: str
-    text: str
-    left: float  # in per cent, as is `width`
-    width: float
-    is_longest: bool
-
-
-class OutageBar(NamedTuple):
-    """The downtime of the service that was hit hardest."""
-
-    service: str
-    downtime: str
-    state: str  # "over", "down" or "unknown"
-    phases: list[BarPhase]
-    is_partial: bool  # the phases are those of one outage among several
+    @property
+    def has_long_name(self) -> bool:
+        """Whether a word of its label might be broken."""
+        return any(len(word) >= LONG_NAME for word in self.link.label.split())
 
 
 class AccountPicture(NamedTuple):
@@ -68,6 +50,7 @@ class AccountPicture(NamedTuple):
     whole_account: list[LinkBox]  # empty if `boxes` leave nothing out
     bar: OutageBar | None
     notes: list[tuple[str, str]]  # labels and texts on what took the time
+    shows_no_outage: bool
     dates_headline: bool  # it has when a node was lost, whereas the finding has when that was noticed
 
 
@@ -75,8 +58,8 @@ def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) ->
     """Return the picture of an incident; None if it would only repeat the headline."""
     if entry is None:
         return None
-    bar = _outage_bar(entry)
-    notes = recovery_rows(entry.course._replace(phases=()))
+    bar = outage_bar(report, entry)
+    notes = notes_on_time(entry)
     if len(entry.account) <= 1 and not (bar or notes):
         return None
     clock = partial(TimeWord, dated=common_day(report.window) is None, zone=report.zone)
@@ -92,6 +75,7 @@ def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) ->
         whole_account=[box_of(link) for link in links] if len(links) > MAX_BOXES else [],
         bar=bar,
         notes=notes,
+        shows_no_outage=not (bar or report.state.outages or any(link.is_outage for link in entry.account)),
         dates_headline=any(
             link.kind is FactKind.ABSENT and link.title == verdict.headline and link.time.time_us for link in links
         ),
@@ -108,13 +92,25 @@ def parts_beside_picture(report: Report, subject: Finding | Verdict, entry: Inci
     return [group for group in groups if group.parts]
 
 
+def has_only_circumstances(subject: Finding | Verdict) -> bool:
+    """Say whether a reader might take what merely happened near a failure for its cause."""
+    finding = subject.finding if isinstance(subject, Verdict) else subject
+    if finding is None or finding.observed is None or finding.open_question:
+        return False
+    if finding.basis is not Basis.NONE:
+        return False
+    clues = (clue for name, clues in finding.observed.parts.items() if name != "said" for clue in clues)
+    return any(clue.place is not None for clue in clues)
+
+
 def _without_restated(links: Sequence[AccountLink]) -> list[AccountLink]:
-    """Leave out a state at the end of the files that an earlier link already shows as ongoing."""
+    """Leave out a state at the end of the files that an earlier link already shows."""
     ongoing = {fact for link in links if link.holds and link.time.time_us for fact in link.statement.facts}
+    outages = {link.label for link in links if link.is_outage and link.role is LinkRole.FAULT}
 
     def is_restated(link: AccountLink) -> bool:
         is_state = link.time.time_us is None and link.role is not LinkRole.FAULT and _detail(link, ()) is None
-        return is_state and ongoing.issuperset(link.statement.facts)
+        return is_state and (link.label in outages or ongoing.issuperset(link.statement.facts))
 
     return [link for link in links if not is_restated(link)]
 
@@ -138,32 +134,3 @@ def _detail(link: AccountLink, headlines: Collection[str]) -> str | None:
     if is_reason or is_departure or link.kind in (None, FactKind.CHANGED, FactKind.HELD):
         return link.statement.text
     return None
-
-
-def _outage_bar(entry: IncidentEntry) -> OutageBar | None:
-    if not entry.downtimes:
-        return None
-    service, length = entry.downtimes[0]
-    drawn_us = sum(likely_length_us(part) for _, part in entry.course.phases)
-    is_partial = drawn_us + ROUNDING < likely_length_us(entry.so_far or length)
-    return OutageBar(service, downtime_text(entry), _state(entry), list(_phases(entry.course)), is_partial)
-
-
-def _state(entry: IncidentEntry) -> str:
-    if entry.end_us and not entry.lasts:
-        return "over"
-    lasting = {link.kind for link in entry.account if link.holds and link.is_outage}
-    return "down" if entry.so_far and lasting and FactKind.UNSEEN not in lasting else "unknown"
-
-
-def _phases(course: RecoveryCourse) -> Iterator[BarPhase]:
-    """Yield the phases to scale; one whose length is a range is drawn with the middle of that range."""
-    texts = phase_texts_by_kind(course)
-    lengths_us = {kind: likely_length_us(length) for kind, length in course.phases if kind in texts}
-    left = 0.0
-    for kind, length_us in lengths_us.items():
-        width = 100 * length_us / sum(lengths_us.values())
-        yield BarPhase(
-            kind.name.lower().replace("_", "-"), texts[kind], round(left, 2), round(width, 2), kind is course.longest
-        )
-        left += width

@@ -23,7 +23,7 @@ from reports.content.report_data import Report
 from reports.findings.evidence_parts import parts_beside_proof
 from reports.findings.labelled_parts import certainty_label, further_reading, short_title
 from reports.findings.remedy_steps import group_under_headings, has_shell_alternatives, numbered_steps, remedy_steps
-from reports.html.account_picture import parts_beside_picture, picture_of
+from reports.html.account_picture import has_only_circumstances, parts_beside_picture, picture_of
 from reports.html.embedded_data import data_block, report_blocks
 from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
@@ -114,6 +114,7 @@ def render(
         shown_period=partial(shown_period, report),
         picture_of=partial(picture_of, report),
         parts_beside_picture=partial(parts_beside_picture, report),
+        has_only_circumstances=has_only_circumstances,
         downtime_text=downtime_text,
         services_text=services_text,
         offset_ms=int(offset.total_seconds() * 1000),

@@ -14,10 +14,10 @@ from reports.incident_list.model import IncidentEntry
 _PHASE_NAMES = {
     PhaseKind.DETECTION: Phrase("until it was noticed"),
     PhaseKind.FENCING: Phrase("waiting for fencing"),
-    PhaseKind.STOPPING: Phrase("to stop"),
+    PhaseKind.STOPPING: Phrase("spent stopping"),
     PhaseKind.NOWHERE_TO_RUN: Phrase("with nowhere to run"),
-    PhaseKind.STARTING: Phrase("to start"),
-    PhaseKind.PROMOTING: Phrase("to promote"),
+    PhaseKind.STARTING: Phrase("spent starting"),
+    PhaseKind.PROMOTING: Phrase("spent promoting"),
     PhaseKind.UNKNOWN: Phrase("that the logs do not explain"),
 }
 
@@ -62,9 +62,11 @@ def phase_texts_by_kind(course: RecoveryCourse) -> dict[PhaseKind, str]:
 
 def recovery_rows(course: RecoveryCourse) -> list[tuple[str, str]]:
     """Return what took the time in a recovery, as labels with their texts."""
+    # The account tells why a service had nowhere to run.
+    delay = Phrase("Further delay") if course.longest is PhaseKind.NOWHERE_TO_RUN else Phrase("Why so long")
     rows: list[tuple[str, str]] = [
         (Phrase("Time taken"), Phrase.joined(phase_texts(course), ", ")),
-        (Phrase("Why so long"), Phrase.joined(reason.sentence for reason in course.delays)),
+        (delay, Phrase.joined(reason.sentence for reason in course.delays)),
         (Phrase("Fence race"), Phrase.joined(statement.sentence for statement in course.race)),
         (Phrase("Replication"), Phrase.joined(statement.sentence for statement in course.replication)),
     ]

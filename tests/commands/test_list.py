@@ -184,7 +184,7 @@ def test_an_address_that_moves_during_a_takeover_is_no_outage_of_its_own(inciden
     )
     assert takeover["services"] == [{"service": "ms_web", "seconds": {"least": 8, "most": 29}}]
     assert takeover["response"] == "promoted it on blue"
-    assert "4 s to promote" in " ".join(run("show", tmp_path).stdout.split())
+    assert "4 s spent promoting" in " ".join(run("show", tmp_path).stdout.split())
 
 
 def test_a_ban_that_is_gone_still_explains_the_wait():
@@ -252,4 +252,4 @@ def test_each_outage_of_an_incident_has_its_own_phases(tmp_path):
     text = " ".join(run("show", "--all", tmp_path).output.split())
     longest, other = text.split("Time taken: ")[1].split("Outage of web at about 02:02:30: ")
     assert "40 s" in longest
-    assert "12 s to start" in other
+    assert "12 s spent starting" in other

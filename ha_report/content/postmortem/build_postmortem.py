@@ -133,7 +133,7 @@ def _main_obstacle(scope: PostmortemScope) -> Statement | None:
 def _outcome_statement(scope: PostmortemScope) -> Statement | None:
     """Say whether the cluster restored the service by itself; nothing if somebody may have helped."""
     main = scope.incident.main_outage if scope.incident else None
-    if main is None or main.end is None or not scope.course.phases:
+    if main is None or main.end is None or main.end.latest_us is None or not scope.course.phases:
         return None
     if scope.course.obstacles:
         return statement_of(Phrase("For a time, no server was allowed to take over"), main.facts)

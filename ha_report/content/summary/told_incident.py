@@ -5,15 +5,20 @@ from collections.abc import Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.content.summary.headline import finding_verdict
+from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
+from ha_report.facts.model import FactKind
+from ha_report.history.absences import Onset
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import fault_finding, is_about_fault, telling_findings
 from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import RecoveryCourse, course_of
 from ha_report.incidents.model import Incident
+from ha_report.incidents.story.outdated import is_older_than_logs
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Finding
+from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from ha_report.wording.statements import Statement
 from reports.summary.summary_data import Verdict
@@ -38,7 +43,17 @@ def with_fault(data: ClusterData, verdict: Verdict, incident: Incident, findings
     fault = fault_finding(data, incident, findings)
     if fault is None or verdict.finding is None or is_about_fault(data, incident, verdict.finding):
         return verdict
+    if _is_mere_background(data, fault, verdict.finding):
+        return verdict
     return verdict._replace(fault=fault)
+
+
+def _is_mere_background(data: ClusterData, fault: Finding, later: Finding) -> bool:
+    """Say whether an unexplained failure from before the logs would hide that they show a node's crash."""
+    if not (fault.claim.lacks_cause and fault.time and is_older_than_logs(data, microseconds(fault.time))):
+        return False
+    facts = (fact_with_id(data, fact_id) for fact_id in later.claim.facts)
+    return any(fact.kind is FactKind.ABSENT and fact.how == Onset.ABRUPT.value for fact in facts)
 
 
 def opening_statement(account: IncidentAccount, course: RecoveryCourse) -> Statement:

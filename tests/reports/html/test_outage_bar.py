@@ -1,0 +1,92 @@
+"""The picture says how long an outage was, what took the time, and whether it is over."""
+
+from ha_report.facts.model import FactKind
+from ha_report.history.time_bounds import Bounds, at
+from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.outage_phases import PhaseKind
+from ha_report.times import SECOND
+from reports.html.account_picture import has_only_circumstances, picture_of
+from reports.html.outage_bar import notes_on_time, outage_bar
+from tests.support.all_cases import Diagnosed, each_case
+from tests.support.cluster_data import data_of
+from tests.support.paths import ROOT
+
+
+def report_of(path):
+    with data_of(path) as data:
+        return Diagnosed(path, data).report
+
+
+def picture(report):
+    return picture_of(report, report.told_incident, report.verdict)
+
+
+def longest(bar):
+    [phase] = (phase for phase in bar.phases if phase.is_longest)
+    assert phase.width == max(other.width for other in bar.phases)
+    return phase
+
+
+def test_a_hung_stop_after_a_failed_monitor_is_downtime():
+    bar = picture(report_of(ROOT / "tests/data/services/full-spool-hung-stop.tar.xz")).bar
+    assert (bar.downtime, longest(bar).text) == ("22 s to 31 s", "12 s spent stopping")
+    assert longest(bar).is_surely_longest
+
+
+def test_a_trigger_after_the_last_good_check_dates_the_failure():
+    report = report_of(ROOT / "tests/data/services/full-spool-hung-stop.tar.xz")
+    entry = report.told_incident
+    time = at(entry.course.begin.earliest_us + 4 * SECOND)
+    trigger = entry.account[0]._replace(role=LinkRole.TRIGGER, kind=FactKind.CHANGED, time=time)
+    bar = outage_bar(report, entry._replace(account=(trigger, *entry.account)))
+    assert bar.phases[0].text == "2 s from the trigger until it was noticed"
+    earlier = trigger._replace(time=at(entry.course.begin.earliest_us - SECOND))
+    bar = outage_bar(report, entry._replace(account=(earlier, *entry.account)))
+    assert bar.phases[0].text == "at most 6 s until it was noticed"
+
+
+def test_a_crash_leads_over_an_unexplained_failure_from_before_the_logs():
+    report = report_of(ROOT / "tests/data/machines/kernel-panic")
+    assert report.verdict.headline.startswith("node2 went silent")
+    bar = picture(report).bar
+    assert [phase.kind for phase in bar.phases][-3:] == ["detection", "fencing", "starting"]
+    assert (longest(bar).kind, bar.state) == ("fencing", "down")
+
+
+@each_case(["field/live/fence-wrong-password", "field/live/fence-device-stopped"])
+def test_a_service_on_an_unfenced_node_waits_for_fencing_but_is_not_called_down(case):
+    bar = picture(case.report).bar
+    assert (longest(bar).kind, bar.state) == ("fencing", "unknown")
+    assert longest(bar).text.startswith("at most")
+
+
+@each_case(["field/live/flapping-failure-timeout"])
+def test_repeated_failures_have_phases_and_are_not_over(case):
+    bar = picture(case.report).bar
+    assert (longest(bar).kind, bar.state, bar.is_partial) == ("detection", "recurs", True)
+
+
+@each_case(["field/live/cli-ban-then-node-dies"])
+def test_a_past_wait_for_a_node_is_explained_before_lesser_delays(case):
+    entry = case.report.told_incident
+    lesser = entry.account[0].statement
+    course = entry.course._replace(longest=PhaseKind.NOWHERE_TO_RUN, reasons=(lesser, *entry.course.obstacles))
+    notes = dict(notes_on_time(entry._replace(course=course, so_far=None)))
+    assert "cli-ban" in notes["Why so long"]
+    assert notes["Further delay"] == lesser.sentence
+    assert "Why so long" not in dict(notes_on_time(entry._replace(course=course, so_far=Bounds(SECOND, SECOND))))
+
+
+@each_case(["field/live/order-on-stopped"])
+def test_an_outage_that_is_the_fault_has_one_box(case):
+    assert [box.link.label for box in picture(case.report).boxes].count("app down") == 1
+
+
+@each_case(["field/live/hostname-changed"])
+def test_an_incident_without_downtime_says_so(case):
+    assert picture(case.report).shows_no_outage
+
+
+@each_case(["field/live/flapping-failure-timeout", "field/services/gunicorn-new-variable"])
+def test_clues_are_called_possibly_unrelated_only_without_a_cause(case):
+    assert has_only_circumstances(case.report.verdict) == ("flapping" in case.name)
