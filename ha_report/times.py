@@ -173,3 +173,8 @@ def local_zone() -> tzinfo:
     from dateutil import tz  # noqa: PLC0415 - as above
 
     return tz.tzlocal()
+
+
+def end_of_moment(time_us: int) -> int:
+    """Return the latest time that a timestamp can stand for: one in whole seconds covers its second."""
+    return time_us if time_us % SECOND else time_us + SECOND - 1

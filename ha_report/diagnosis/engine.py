@@ -21,12 +21,14 @@ from ha_report.diagnosis.claims.ranking import Rank, ranks_of
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
 from ha_report.diagnosis.claims.subjects import with_trouble_and_incidents
+from ha_report.diagnosis.findings.from_records import with_decision
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.history.last_state import has_outage
 from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import is_asked_for
 from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.troubles.model import TroubleKind
 
 
 class Diagnosis(NamedTuple):
@@ -137,7 +139,7 @@ class _ClaimGraph:
 
     def _add(self, drafts: Iterable[Finding]) -> None:
         for draft in list(drafts):
-            claim = _placed_in_history(self._data, draft)
+            claim = _placed_in_history(self._data, _decided(self._data, draft), self._rules[draft.rule])
             self._kept[len(self._all)] = claim
             self._all.append(claim)
 
@@ -147,11 +149,18 @@ class _ClaimGraph:
             self._edges.append(edge)
 
 
-def _placed_in_history(data: ClusterData, draft: Finding) -> Finding:
+def _decided(data: ClusterData, draft: Finding) -> Finding:
+    """Put a rule's finding to the table, unless the rule has.  A risk or a gap in the files is no trouble."""
+    if draft.claim.tested or draft.claim.is_about_future or draft.claim.topic is Topic.MISSING_DATA:
+        return draft
+    return with_decision(data, TroubleKind.STATE, draft)
+
+
+def _placed_in_history(data: ClusterData, draft: Finding, rule: Rule) -> Finding:
     """Add to a rule's finding whether it is over, what it keeps down, and its trouble and incidents."""
     finding = without_needless_repair(data, with_recovery_time(data, draft))
     finding = with_outages(data, adjust_if_over(data, finding))
-    return with_trouble_and_incidents(data, finding)
+    return with_trouble_and_incidents(data, finding, rule)
 
 
 def _focused(whole: ClusterData, chosen: Incident | None) -> ClusterData:

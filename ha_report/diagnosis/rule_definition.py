@@ -1,10 +1,11 @@
 """Defines `Rule`, a function that derives findings from the cluster data, and the decorator that declares one."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice import watch
+from ha_report.facts.model import Fact
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY, Confidence
 from ha_report.results.finding import Basis, Claim, Depth, Finding, Topic
 
@@ -26,6 +27,8 @@ class Rule(NamedTuple):
     until_node_returns: bool = False  # is about a node that is down, so it is over when the node is back
     follows_fencing: bool = False  # is about the aftermath of a fencing, so a linked cause explains only that fencing
     after_others: bool = False  # looks at what no other rule explains
+    # Gives the facts that place a finding in an incident, if it explains, states and quotes none.
+    concerns: Callable[[ClusterData, Finding], Iterable[Fact]] | None = None
 
     def __call__(self, data: ClusterData, findings: Sequence[Finding] = ()) -> Iterator[Finding]:
         """Yield the findings of the rule; `findings` are those of the other rules."""

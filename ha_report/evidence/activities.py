@@ -24,8 +24,8 @@ from ha_report.logs.reader.jobs import (
 )
 from ha_report.logs.reader.log_text import tag_of
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.node_messages import end_of_moment, system_messages
-from ha_report.times import SECOND
+from ha_report.logs.reader.node_messages import system_messages
+from ha_report.times import SECOND, end_of_moment
 from ha_report.translation import Phrase
 from ha_report.troubles.model import TimeRange
 

@@ -72,9 +72,12 @@ def ranked(clues: Sequence[Clue], key: Callable[[int], Any], writers: Sequence[o
     return tuple(clues[index]._replace(rank=best.index(index)) for index in sorted(best))
 
 
-def passage_clues(messages: Sequence[LogMessage]) -> tuple[Clue, ...]:
+def passage_clues(messages: Sequence[LogMessage], *, has_hung: bool = False) -> tuple[Clue, ...]:
     """Rank a passage: errors and reasons first, and otherwise from both ends, where programs say what went wrong."""
     clues = [*map(clue_of, messages)]
+    own = [index for index, message in enumerate(messages) if message.program != "systemd"]
+    if has_hung and own:  # its last words tell where, however harmless they sound
+        clues[own[-1]] = clues[own[-1]]._replace(is_minor=False)
 
     def key(index: int) -> tuple[bool, int, int]:
         message = messages[index]

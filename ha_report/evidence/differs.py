@@ -199,7 +199,7 @@ class _Comparison:
     def _differing_lines(self, path: str) -> list[LineDifference]:
         if self.peer is None:
             return []
-        return _differing_lines_by_path(self.data, self.node, self.peer).get(path, [])
+        return differing_lines_by_path(self.data, self.node, self.peer).get(path, [])
 
     def _has_other_content(self, own: PathStatus, other: PathStatus) -> bool:
         if self.peer is None or own.kind != "file" or None in (own.size, other.size) or is_log_path(own.path):
@@ -315,5 +315,6 @@ def _change_sentence(own: PathStatus) -> Phrase:
 
 
 @per_cluster
-def _differing_lines_by_path(data: ClusterData, node: str, peer: str) -> dict[str, list[LineDifference]]:
+def differing_lines_by_path(data: ClusterData, node: str, peer: str) -> dict[str, list[LineDifference]]:
+    """Return the lines in which the configuration files of two nodes differ."""
     return grouped(differing_lines(data, node, peer), lambda line: line.path)

@@ -1,10 +1,8 @@
 """The commands, jobs, packages and changes before a trouble."""
 
-from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from operator import attrgetter
 
-from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import FILE, NODE_KINDS, Change
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configured_resources
@@ -43,13 +41,18 @@ def is_activity(message: LogMessage) -> bool:
 
 
 def done_before(
-    data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]
+    data: ClusterData,
+    trouble: Trouble,
+    period: TimeRange,
+    used: UsedThings,
+    changes: Sequence[Change],
+    messages: Iterable[LogMessage],
 ) -> tuple[Clue, ...]:
     """Return what was done on the node or to the cluster.  What names the service counts since its last good start."""
-    changes = list(_changes(data, trouble, period, used))
-    cited = {line for clue in changes for line in clue.proof}
+    changed = list(_changes(data, trouble, period, used, changes))
+    cited = {line for clue in changed for line in clue.proof}
     jobs = [clue for clue in _jobs(data, period, used, messages) if cited.isdisjoint(clue.proof)]
-    last_of_each = {clue.text: clue for clue in sorted((*changes, *jobs), key=attrgetter("time"))}
+    last_of_each = {clue.text: clue for clue in sorted((*changed, *jobs), key=attrgetter("time"))}
     clues = sorted(last_of_each.values(), key=attrgetter("time"))
     # The very last thing that was done, then what names the service, the latest first.
     return ranked(clues, lambda index: (index < len(clues) - 1, not used.is_named_in(clues[index].text), -index))
@@ -72,11 +75,10 @@ def _has_lasted(run: RunInterval, until_us: int) -> bool:
     return min(run.end_us or until_us, until_us) - run.begin_us > START_MESSAGES_END
 
 
-def _changes(data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings) -> Iterator[Clue]:
-    changes = changes_of(data)
-    first = bisect_left(changes, since_last_start(data, trouble, period), key=attrgetter("time_us"))
-    end = bisect_right(changes, period.end_us, key=attrgetter("time_us"))
-    for change in changes[max(first, end - _MAX_CHANGES) : end]:
+def _changes(
+    data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, changes: Sequence[Change]
+) -> Iterator[Clue]:
+    for change in changes[-_MAX_CHANGES:]:
         if not _can_concern(change, trouble):
             continue
         words = " ".join(filter(None, (change.subject, change.command, *change.resources)))

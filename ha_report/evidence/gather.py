@@ -3,31 +3,45 @@
 Each part is read when it is first asked for: by the decision, or by a report that shows the trouble.
 """
 
-from bisect import bisect_left
-from collections.abc import Sequence
+import re
+from bisect import bisect_left, bisect_right
+from collections.abc import Mapping, Sequence
 from functools import cached_property
+from operator import attrgetter
+from typing import TYPE_CHECKING
 
 from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import COMMAND, Change
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
-from ha_report.cluster.model.core import InputFile
+from ha_report.cluster.model.core import Evidence, InputFile
+from ha_report.cluster.nodes.service_config_differences import LineDifference
+from ha_report.cluster.operations.cron_and_timer_jobs import jobs_before
 from ha_report.cluster.operations.failed_and_healthy_periods import timed_out_run
+from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.evidence.activities import Activity, activities_before
 from ha_report.evidence.clues import passage_clues, unusual_clues
-from ha_report.evidence.differs import differences_for
-from ha_report.evidence.done import done_before, is_activity
+from ha_report.evidence.differs import differences_for, differing_lines_by_path
+from ha_report.evidence.done import done_before, is_activity, since_last_start
 from ha_report.evidence.peers import peer_clues
 from ha_report.evidence.said import said_in, since_known_well, undated_log_ends
 from ha_report.evidence.unusual import messages_before, unusual_among
-from ha_report.evidence.used_things import used_things
+from ha_report.evidence.used_things import UsedThings, used_things
 from ha_report.evidence.voice import voice_of
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.reader.jobs import ScheduledJob
+from ha_report.logs.reader.log_text import LineFilter
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.node_messages import end_of_moment
-from ha_report.results.trouble_evidence import TroubleEvidence
-from ha_report.times import instant
+from ha_report.logs.reader.node_messages import system_lines, system_messages
+from ha_report.results.trouble_evidence import Clue, TroubleEvidence
+from ha_report.times import end_of_moment, instant
+from ha_report.troubles.from_failures import trouble_of_failure
 from ha_report.troubles.from_lost_nodes import NodeTrouble
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
+
+if TYPE_CHECKING:
+    from ha_report.evidence.waited.node_silence import NodeSilence
+    from ha_report.evidence.waited.slow_runs import LastingWait
 
 _UNIT_ENDS = lazy_compile(r"Stopping |\S+: \w+ process exited")
 
@@ -48,15 +62,69 @@ class LazyEvidence:
         """The last messages of the service's logs that have no times."""
         return undated_log_ends(self._data, self._trouble)
 
+    def logged(self, period: TimeRange, wanted: LineFilter, node: str | None = None) -> list[LogMessage]:
+        """Return what any program wrote to the system log of the trouble's node, or of another `node`."""
+        return system_messages(self._data, node or self._trouble.node, period, wanted)
+
+    def lines_near(
+        self, pattern: re.Pattern[str], node: str | None = None, time_us: int | None = None
+    ) -> list[Evidence]:
+        """Return the matching lines of the system and audit logs, by default around the trouble and on its node."""
+        return system_lines(self._data, node or self._trouble.node, time_us or self._trouble.time_us, pattern)
+
+    def changes_in(self, period: TimeRange) -> Sequence[Change]:
+        """Return the changes to the cluster and its nodes in a period, in order."""
+        changes, time_of = changes_of(self._data), attrgetter("time_us")
+        first = bisect_left(changes, period.begin_us, key=time_of)
+        return changes[first : bisect_right(changes, period.end_us, key=time_of)]
+
     @cached_property
     def commands(self) -> Sequence[Change]:
         """The commands that people ran on the trouble's node in its period."""
         node, period = self._trouble.node, self._trouble.period
         if period is None:
             return ()
-        changes = changes_of(self._data)
-        first, last = (bisect_left(changes, time_us, key=lambda change: change.time_us) for time_us in period)
-        return [change for change in changes[first:last] if change.kind == COMMAND and change.node == node]
+        earlier = (change for change in self.changes_in(period) if change.time_us < period.end_us)
+        return [change for change in earlier if change.kind == COMMAND and change.node == node]
+
+    def activities_since(self, since_us: int) -> Sequence[Activity]:
+        """Return what people, jobs and tools did on the node until the trouble, at least from `since_us` on."""
+        node, time_us = self._trouble.node, self._trouble.time_us
+        if node is None or time_us is None:
+            return ()
+        return activities_before(self._data, node, time_us, since_us)
+
+    @property
+    def scheduled_jobs(self) -> Sequence[Sequence[ScheduledJob]]:
+        """For each of a monitor's first failures, the cron jobs and timers since its previous run."""
+        return jobs_before(self._data, self._trouble.failure) if self._trouble.failure else ()
+
+    def done(self, period: TimeRange, used: UsedThings, messages: Sequence[LogMessage] = ()) -> tuple[Clue, ...]:
+        """Return the changes, and the jobs among `messages`, as ranked clues."""
+        changes = self.changes_in(period._replace(begin_us=since_last_start(self._data, self._trouble, period)))
+        return done_before(self._data, self._trouble, period, used, changes, messages)
+
+    def differing_lines(self, node: str, peer: str) -> Mapping[str, Sequence[LineDifference]]:
+        """Return the lines in which the configuration files of two nodes differ, by path."""
+        return differing_lines_by_path(self._data, node, peer)
+
+    @cached_property
+    def wait(self) -> "LastingWait | None":
+        """What the recorder saw the failed run wait for; for a lost node, its corosync."""
+        if not self._data.recorder_files:
+            return None
+        from ha_report.evidence.waited.slow_runs import wait_of_trouble  # noqa: PLC0415 - few nodes record
+
+        return wait_of_trouble(self._data, self._trouble)
+
+    @cached_property
+    def silence(self) -> "NodeSilence | None":
+        """What the recorder saw a lost node do."""
+        if not self._data.recorder_files:
+            return None
+        from ha_report.evidence.waited.node_silence import silence_of  # noqa: PLC0415 - few nodes record
+
+        return silence_of(self._data, self._trouble)
 
     @cached_property
     def clues(self) -> TroubleEvidence | None:
@@ -66,7 +134,7 @@ class LazyEvidence:
             return None
         quoted = {line for message in self.said for line in message.lines}
         passage = [*self.said, *(message for message in self.log_ends if quoted.isdisjoint(message.lines))]
-        said = passage_clues(passage)
+        said = passage_clues(passage, has_hung=trouble.timed_out and trouble.has_agent_of("systemd"))
         begin_us, _ = since_known_well(data, trouble, trouble.period)
         period = TimeRange(begin_us, _end_of_service(trouble, passage) or _end_of_machine(trouble) or trouble.time_us)
         before, shapes = messages_before(data, trouble, period), {message.shape for message in passage}
@@ -76,7 +144,7 @@ class LazyEvidence:
         run = timed_out_run(data, trouble.failure)
         # A job that began while the operation already hung was not done before it.
         before_run = [message for message in before if run is None or message.time_us <= run.begin_us + ROUNDING]
-        done = done_before(data, trouble, period, used, before_run)
+        done = self.done(period, used, before_run)
         evidence = TroubleEvidence(
             time=instant(trouble.time_us),
             has_logs=any(_covers(entry, trouble.time_us) for entry in data.inputs),
@@ -90,7 +158,7 @@ class LazyEvidence:
         if run or data.recorder_files:
             from ha_report.evidence.waited.all_clues import waited_clues  # noqa: PLC0415 - most troubles have none
 
-            evidence = evidence._replace(waited=waited_clues(data, trouble, run))
+            evidence = evidence._replace(waited=waited_clues(data, trouble, run, self.wait, self.silence))
         if data.metric_files:
             from ha_report.evidence.measures import measure_clues  # noqa: PLC0415 - many bundles have no measures
 
@@ -102,6 +170,11 @@ class LazyEvidence:
 def evidence_on(data: ClusterData, trouble: Trouble) -> LazyEvidence:
     """Return the evidence that the decision on a trouble and all outputs share."""
     return LazyEvidence(data, trouble)
+
+
+def evidence_on_failure(data: ClusterData, failure: Failure) -> LazyEvidence:
+    """Return the evidence on the trouble of a failed operation."""
+    return evidence_on(data, trouble_of_failure(data, failure))
 
 
 def _end_of_service(trouble: Trouble, passage: Sequence[LogMessage]) -> int | None:

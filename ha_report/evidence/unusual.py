@@ -16,14 +16,16 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.reader.log_text import LineFilter, few_repeats
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage, is_outside_cluster
-from ha_report.logs.reader.node_messages import MAX_LINES_READ, end_of_moment
+from ha_report.logs.reader.node_messages import MAX_LINES_READ
 from ha_report.logs.reader.routine import baseline, is_login, reports_trouble
+from ha_report.times import end_of_moment
 from ha_report.troubles.model import TimeRange, Trouble
 
 _MAX_MESSAGES = 1000
 _MAX_OF_PROGRAM, _MAX_REPEATS = 200, 4
 # Like the kernel, a hypervisor's agent speaks of the whole machine, such as of a freeze for a snapshot.
 _GUEST_AGENT = lazy_compile(r"qemu-ga|vmtoolsd|vmsvc|hv_\w+_daemon|waagent")
+_ACCOUNT_CREATORS = ("useradd", "groupadd", "adduser", "addgroup")  # a new account brings no machine down
 _TAG = lazy_compile(r" ([A-Za-z(][^\s\[:]{0,60})(?:\[\d+\])?: ")
 
 
@@ -106,8 +108,10 @@ def _is_beside_the_point(trouble: Trouble, message: LogMessage) -> bool:
 
     Why a whole machine went down, in contrast, is often in a line that sounds harmless.
     """
-    if trouble.resource is None or _GUEST_AGENT.match(message.program or ""):
+    if _GUEST_AGENT.match(message.program or ""):
         return False
+    if not trouble.resource:
+        return message.program in _ACCOUNT_CREATORS
     return trouble.resource not in message.text and clue_of(message).is_minor
 
 

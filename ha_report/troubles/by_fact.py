@@ -14,10 +14,10 @@ from ha_report.facts.of_cluster import split_facts
 from ha_report.facts.of_daemons import death_facts
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.reboot_causes import BootEnd, boot_ends
-from ha_report.troubles.from_failures import trouble_of_failure, trouble_of_reports
+from ha_report.troubles.from_failures import trouble_of_daemon, trouble_of_failure
 from ha_report.troubles.from_lost_nodes import trouble_of_boot, trouble_of_episode, trouble_of_split
 from ha_report.troubles.from_replicas import trouble_of_gap
-from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
+from ha_report.troubles.model import TimeRange, Trouble
 
 _Origin = Failure | Event | Episode | Partition | BootEnd | ReplicationGap
 
@@ -34,14 +34,16 @@ def trouble_with_id(data: ClusterData, trouble_id: str | Event) -> Trouble | Non
     if isinstance(origin, Failure):
         return trouble_of_failure(data, origin)
     if isinstance(origin, Event):
-        return trouble_of_reports(data, TroubleKind.DAEMON, [origin], {})
+        return trouble_of_daemon(data, origin)
     if isinstance(origin, ReplicationGap):
         return trouble_of_gap(data, origin)
     if isinstance(origin, Episode):
         return trouble_of_episode(data, origin)
     if isinstance(origin, Partition):
-        return trouble_of_split(origin)
-    return replace(trouble_of_boot(origin), period=TimeRange(origin.time_us - LINK_DETECTION_TIME, origin.time_us))
+        return trouble_of_split(data, origin)
+    return replace(
+        trouble_of_boot(data, origin), period=TimeRange(origin.time_us - LINK_DETECTION_TIME, origin.time_us)
+    )
 
 
 @per_cluster

@@ -39,7 +39,7 @@ def trouble_of_failure(data: ClusterData, failure: Failure) -> Trouble:
         time_us=failure.time_us,
         period=period_of(data, failure),
         agent=agent,
-        speakers=service_names(data, failure.resource, agent),
+        speakers=service_names(data, failure.resource, agent, failure.operation),
         reasons=reasons,
         reports=reports,
         lasts=_is_ongoing(data, failure),
@@ -100,6 +100,12 @@ def _fence_agent(data: ClusterData, device: str | None, lines: Iterable[Event]) 
     if program.startswith(("fence_", "external/")):
         return f"stonith:{program}"
     return UNKNOWN_FENCE_AGENT
+
+
+@per_cluster
+def trouble_of_daemon(data: ClusterData, report: Event) -> Trouble:
+    """Return the trouble of a daemon's death or error, given its first report."""
+    return trouble_of_reports(data, TroubleKind.DAEMON, [report], {})
 
 
 def trouble_of_reports(

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.nodes.partitions import Partition
 from ha_report.cluster.time_tolerances import COROSYNC_TO_PACEMAKER_LOSS, LINK_DETECTION_TIME
 from ha_report.facts.episodes import Episode, shutdown_of
@@ -24,6 +24,7 @@ class NodeTrouble(Trouble):
     request: ShutdownRequest | None = None  # if it was shut down
 
 
+@per_cluster
 def trouble_of_episode(data: ClusterData, episode: Episode) -> NodeTrouble:
     """Return the trouble of a departure.  Its period runs from before the node fell silent until the others reported it."""
     noticed_us, end = episode.departure.time_us, episode.boot_end
@@ -48,7 +49,8 @@ def trouble_of_episode(data: ClusterData, episode: Episode) -> NodeTrouble:
     )
 
 
-def trouble_of_boot(end: BootEnd) -> NodeTrouble:
+@per_cluster
+def trouble_of_boot(_data: ClusterData, end: BootEnd) -> NodeTrouble:
     """Return the trouble of a machine that went down before a boot."""
     period = TimeRange(end.time_us, end.boot.time_us)
     return NodeTrouble(
@@ -56,7 +58,14 @@ def trouble_of_boot(end: BootEnd) -> NodeTrouble:
     )
 
 
-def trouble_of_split(partition: Partition) -> Trouble:
+@per_cluster
+def trouble_of_split(_data: ClusterData, partition: Partition) -> Trouble:
     """Return the trouble of a split.  It has no node, as the fault can be on either side."""
     period = TimeRange(partition.begin_us - LINK_DETECTION_TIME, partition.begin_us)
     return Trouble(TroubleKind.SPLIT, NO_RESOURCE, None, partition.begin_us, period)
+
+
+@per_cluster
+def trouble_of_link(_data: ClusterData, node: str | None, time_us: int | None) -> Trouble:
+    """Return the trouble of a node that lost a connection."""
+    return Trouble(TroubleKind.LINK, NO_RESOURCE, node, time_us)

@@ -31,6 +31,7 @@ class TroubleKind(Enum):
     HUNG_NODE = "hung node"  # it stalled, but stayed a member
     LINK = "link"  # a node lost a link or its ping target
     SPLIT = "split"  # nodes kept running, but lost contact
+    STATE = "state"  # any other fault that a status, a setting or a record shows
     MESSAGE = "message"  # an error without context
 
 

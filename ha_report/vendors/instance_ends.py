@@ -21,8 +21,8 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.vendor_traces import is_trace_of
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage, is_outside_cluster
-from ha_report.logs.reader.node_messages import MAX_LINES_READ, end_of_moment
-from ha_report.times import SECOND
+from ha_report.logs.reader.node_messages import MAX_LINES_READ
+from ha_report.times import SECOND, end_of_moment
 from ha_report.troubles.model import Trouble
 from ha_report.vendors.instances import VendorInstance, instance_of, parameters_then, processes_found_down
 

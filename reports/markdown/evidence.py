@@ -62,6 +62,9 @@ def proof_section(report: Report, say: Language) -> MarkdownSection:
 
 def agents_line(report: Report) -> str | None:
     """Return the line that names the agent of each resource or fence device that failed, that of the headline first."""
+    finding = report.verdict.finding
+    if finding and finding.claim.topic is Topic.LOST_NODE and finding.resource is None:
+        return None  # under this headline, an agent would be taken for the cause of the loss
     agent_by_resource = {base_name(row.id): row.agent for row in report.resources if row.agent}
     agent_by_resource |= {row.subject: row.value for row in report.settings if row.kind == "primitive" and row.subject}
     agent_by_resource |= {
@@ -193,6 +196,8 @@ def attachment_request(report: Report) -> str | None:
         return None
     node = finding.node or Phrase("each node")
     if finding.claim.topic is Topic.LOST_NODE and finding.node:
+        if _has_end_of_journal(report, finding):
+            return Phrase("To determine the cause, attach the event log of the BMC or hypervisor of {node}.", node=node)
         return Phrase(
             "To determine the cause, attach the end of the journal of {node} from before the loss (`journalctl -b -1 -e`),"
             " and the event log of its BMC or hypervisor.",
@@ -213,6 +218,12 @@ def attachment_request(report: Report) -> str | None:
         resource=finding.resource,
         node=node,
     )
+
+
+def _has_end_of_journal(report: Report, finding: Finding) -> bool:
+    """Return whether a finding on a lost node quotes where the node's own log breaks off."""
+    own_files = {entry.path for entry in report.inputs if entry.node == finding.node}
+    return any(line.file in own_files for part in finding.parts if part.aspect is Aspect.OPEN for line in part.proof)
 
 
 def _has_log(report: Report, finding: Finding) -> bool:

@@ -6,6 +6,7 @@ Where that is too long, the least important parts are left to `--all`.  No sente
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal, NamedTuple
 
+from ha_report.facts.model import FactKind
 from ha_report.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.report_data import Report
@@ -185,9 +186,23 @@ def _other_finding_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     if others:
         yield from terminal.heading(terminal.say("Also found"))
     listed = _listed_findings(report)
-    yield from _headlines(listed, terminal)
+    for finding in listed:
+        yield from _headlines([finding], terminal)
+        if _outlasts_headline(report, finding):
+            for step in numbered_steps(finding, report.node_names)[:1]:
+                if not step.commands:  # a command needs the steps around it
+                    yield from terminal.wrapped(step.sentence, "    ", "    ")
     if more := len(others) - len(listed):
         yield f"  ... {terminal.say.counted('{count} more finding', '{count} more findings', more)}"
+
+
+def _outlasts_headline(report: Report, finding: Finding) -> bool:
+    """Say whether an error of the headline's incident still keeps its resource off a node, while the headline's trouble is over."""
+    first = report.verdict.finding
+    if first is None or first.claim.over_us is None or set(first.claim.incidents).isdisjoint(finding.claim.incidents):
+        return False
+    bans = ((fact.resource, fact.node) for fact, _ in report.facts if fact.kind is FactKind.BANNED and fact.lasts)
+    return finding.severity == "error" and (finding.resource, finding.node) in bans
 
 
 def _headlines(findings: Iterable[Finding], terminal: Terminal) -> Iterator[str]:

@@ -9,7 +9,9 @@ import ha_report
 from ha_report.commands.analyze import analyze
 from ha_report.commands.show import show
 from ha_report.content.chosen_evidence import with_evidence
+from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
 from ha_report.diagnosis.engine import findings_of
+from ha_report.evidence.gather import LazyEvidence, evidence_on
 from ha_report.results.finding import Basis
 from ha_report.troubles.by_fact import trouble_with_id
 from ha_report.troubles.model import TroubleKind
@@ -122,3 +124,30 @@ def test_the_ticket_on_a_daemon_error_shows_the_kernel_lines_before_it(tmp_path)
     error = "sbd[4]: error: Cannot open watchdog device: /dev/watchdog"
     assert first_finding(tmp_path, "kernel: quuxdog: timer registration failed", error).rule == "daemon-error"
     assert "kernel: “quuxdog: timer registration failed”" in ticket_of(tmp_path)
+
+
+def test_an_error_without_facts_does_not_join_the_incident_beside_it(tmp_path):
+    stray = "pacemaker-attrd[6]: error: Could not frobnicate the quux"
+    first_finding(tmp_path, STARTED, DIED, stray, RESULT.format("stop", "ok"), STARTED)
+    with data_of(tmp_path) as data:
+        incidents = {finding.rule: finding.claim.incidents for finding in findings_of(data)}
+    assert (incidents["service-died"], incidents["unexplained-errors"]) == ((1,), ())
+
+
+def test_the_report_shows_the_evidence_that_the_decision_read():
+    with data_of(MORNING) as data:
+        findings = findings_of(data)
+        read = [value for value in data.cache.values() if isinstance(value, LazyEvidence)]
+        for finding in findings[:2]:
+            assert evidence_on(data, trouble_with_id(data, finding.claim.trouble_id)) in read
+
+
+@pytest.mark.parametrize(
+    ("writer", "signal", "question"),
+    [("ledger", 9, WHO_SENT_THE_SIGNAL), ("ledger", 11, WHY_IT_CRASHED), ("ledger", 15, None), ("mailer", 9, None)],
+)
+def test_a_fatal_signal_that_the_service_logs_is_in_the_headline(tmp_path, writer, signal, question):
+    said = f"{writer}[5]: LOG: indexer 77 was terminated by signal {signal}"
+    finding = first_finding(tmp_path, STARTED, said, DIED)
+    assert (f"killed by signal {signal}" in finding.title) == bool(question)
+    assert finding.open_question == question

@@ -66,11 +66,11 @@ def programs_of(agent: str | None) -> list[str]:
     return [name, *_PROGRAMS_OF_UNITS.get(name, ())]
 
 
-def service_names(data: ClusterData, resource: str, agent: str | None) -> frozenset[str]:
+def service_names(data: ClusterData, resource: str, agent: str | None, operation: str | None = None) -> frozenset[str]:
     """Return the log tags that a service may use, from its agent, resource name, parameters and unit."""
     values = dict(parameters_of(data, resource) or {}).values()
     programs = [PurePosixPath(value.split()[0]).name for value in values if re.match(r"/\S*bin/\S", value)]
-    programs += programs_of_unit(data, agent)
+    programs += programs_of_unit(data, agent, operation)
     words = re.findall(r"[A-Za-z]{3,}", f"{resource} {agent_type(agent) or ''}")
     known_programs = [name for word in words for name in programs_of(word)] if agent is None else programs_of(agent)
     return frozenset(name.lower() for name in (*known_programs, *programs, *words)) - _COMMON_WORDS

@@ -30,6 +30,7 @@ from ha_report.files.safe_regex import lazy_compile
 
 COROSYNC = "corosync"
 _CLUSTER_LAYER = lazy_compile("cluster layer|[Cc]orosync|OpenAIS|CPG API")
+_UNIT_SIGNAL = lazy_compile(r"(?:killed|dumped), status=(\d+)")
 _TERMINATION_SIGNALS = ("15", "2", "1")  # signals that ask a process to end
 
 
@@ -63,7 +64,21 @@ def corosync_deaths(data: ClusterData) -> Iterator[TimedEvent]:
         since_us = max([time_us - ORDERLY_STOP, *(start.time_us for start in starts if start.program == COROSYNC)])
         was_stopped = any(stop.writer == event.writer for stop in between(stops, since_us, time_us))
         if not was_stopped and (previous_us is None or previous_us < since_us):
-            yield event._replace(kind="daemon-died", value=COROSYNC, reason=None)
+            report = fatal_signal_report(data, event)
+            yield event._replace(kind="daemon-died", value=COROSYNC, reason=_fatal_signal(report) if report else None)
+
+
+def fatal_signal_report(data: ClusterData, loss: Event) -> Event | None:
+    """Return systemd's report that a signal ended corosync when Pacemaker lost its connection."""
+    if not has_time(loss):
+        return None
+    ends = logged_by(data, loss.writer, loss.time_us - DEATH_NOTICED, loss.time_us + ROUNDING, "unit-failed")
+    return next((end for end in ends if end.value == f"{COROSYNC}.service" and _fatal_signal(end)), None)
+
+
+def _fatal_signal(end: Event) -> str | None:
+    signal = _UNIT_SIGNAL.match(end.reason_text)
+    return signal[1] if signal and signal[1] not in _TERMINATION_SIGNALS else None
 
 
 @per_cluster

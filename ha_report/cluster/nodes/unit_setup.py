@@ -180,12 +180,15 @@ def paths_in(setting: UnitSetting, *, also_optional: bool = False) -> list[str]:
     return [posixpath.normpath(path) for path in paths if path.startswith("/") and not {"%", "*"} & {*path}]
 
 
-def programs_of_unit(data: ClusterData, agent: str | None) -> set[str]:
+def programs_of_unit(data: ClusterData, agent: str | None, operation: str | None = None) -> set[str]:
     """Return the names under which the processes of a unit write to the journal, on any node."""
     if (name := unit_name(agent)) is None:
         return set()
     units = [unit_on(data, node, name) for node in {file.node for file in data.facts if file.node}]
-    commands = (path for unit in units for line in unit.all("ExecStartPre", "ExecStart") for path in paths_in(line))
+    settings = ["ExecStartPre", "ExecStart"]
+    if operation == "stop":
+        settings += ["ExecStop", "ExecStopPost"]
+    commands = (path for unit in units for line in unit.all(*settings) for path in paths_in(line))
     return {
         *map(posixpath.basename, commands),
         *(line.value for unit in units for line in unit.all("SyslogIdentifier")),

@@ -8,6 +8,7 @@ from ha_report.diagnosis.causes.preceding_events import failure_before, precedin
 from ha_report.diagnosis.causes.probed_causes import probed_causes
 from ha_report.diagnosis.causes.quotations import Testimony, is_service_reason, testimony_of
 from ha_report.diagnosis.causes.row_causes import row_cause
+from ha_report.diagnosis.causes.service_endings import signal_cause
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.causes.symptom_search import symptom_for
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
@@ -106,6 +107,7 @@ def _offers(
         *node_causes(data, trouble, has_symptom=row is not None),
         *probed,
         *of_instance,
+        None if result.basis.names_cause else signal_cause(data, trouble),
         _quotation(ending, said.headline),
         _earlier_cause(data, trouble, result),
     ]

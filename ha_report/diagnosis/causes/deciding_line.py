@@ -216,13 +216,13 @@ def irrelevant_messages(data: ClusterData, trouble: Trouble) -> set[str]:
 
 
 def concurrent_error(
-    data: ClusterData, node: str | None, first_us: int | None, last_us: int | None
+    data: ClusterData, trouble: Trouble, node: str | None, first_us: int | None, last_us: int | None
 ) -> ProgramMessage | None:
     """Return a new error of another program that accompanies a lasting problem from its first report to its last."""
     if first_us is None or last_us is None or last_us - first_us < LASTING_TROUBLE:
         return None
     edges = (TimeRange(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us))
-    at_first, at_last = (related_messages(data, node, period, frozenset()) for period in edges)
+    at_first, at_last = (related_messages(data, trouble, node, period, frozenset()) for period in edges)
     lasting = {without_varying_numbers(line.words) for line in at_last}
     errors = (line for line in at_first if without_varying_numbers(line.words) in lasting and _is_serious(line))
     before = [(node, baseline_period(first_us))]

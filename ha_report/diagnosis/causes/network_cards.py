@@ -12,9 +12,10 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.causes.pasted_lines import unresolved_lines
+from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.reader.node_messages import system_lines
 from ha_report.translation import Phrase
+from ha_report.troubles.model import Trouble
 
 _OFFLOAD_ADVICE = Phrase(
     "Turning off segmentation offload often cures hangs on Intel cards. This lasts until the next boot, and interrupts the link for a moment:"
@@ -85,9 +86,11 @@ class CardFault(NamedTuple):
         )
 
 
-def card_fault(data: ClusterData, node: str | None, time_us: int | None) -> CardFault | None:
-    """Return the most serious network card fault that the kernel of `node` logged around `time_us`."""
-    return _most_serious(system_lines(data, node, time_us, _KERNEL_FAULT))
+def card_fault(
+    data: ClusterData, trouble: Trouble, node: str | None = None, time_us: int | None = None
+) -> CardFault | None:
+    """Return the most serious network card fault that a kernel logged, by default around a trouble and on its node."""
+    return _most_serious(evidence_on(data, trouble).lines_near(_KERNEL_FAULT, node, time_us))
 
 
 def pasted_card_fault(data: ClusterData) -> CardFault | None:

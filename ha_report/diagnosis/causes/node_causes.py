@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import COMMAND, PACKAGE
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import between, events_of, quotes, timed_between
@@ -15,6 +14,7 @@ from ha_report.diagnosis.advice import cluster_daemons, networking, system
 from ha_report.diagnosis.advice.absent_nodes import stall_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
+from ha_report.evidence.gather import evidence_on
 from ha_report.facts.episodes import Episode
 from ha_report.facts.model import Fact, distinct_sources
 from ha_report.facts.of_stalls import stall_seconds
@@ -24,7 +24,6 @@ from ha_report.history.reboot_causes import BootEnd, ShutdownKind, panic_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.message_form import without_header
-from ha_report.logs.reader.node_messages import system_messages
 from ha_report.logs.reader.routine import is_login
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
@@ -60,7 +59,7 @@ def node_causes(data: ClusterData, trouble: Trouble, *, has_symptom: bool) -> li
         return []
     causes = list(_ending_causes(data, trouble))
     if trouble.episode and trouble.episode.departure.kind != "shutdown" and not has_symptom:
-        causes += _loss_causes(data, trouble.episode)
+        causes += _loss_causes(data, trouble, trouble.episode)
     return causes
 
 
@@ -85,13 +84,13 @@ def _panic_at(data: ClusterData, node: str, time_us: int, end: BootEnd | None) -
     return end.panic if end else panic_of(data, node, time_us, time_us)
 
 
-def _loss_causes(data: ClusterData, episode: Episode) -> Iterator[Cause]:
-    node, noticed_us = episode.node, episode.departure.time_us
+def _loss_causes(data: ClusterData, trouble: Trouble, episode: Episode) -> Iterator[Cause]:
+    node = episode.node
     if stall := episode.stall:
         yield _stall_cause(
             data, stall, Phrase("it was frozen {length}", length=stall_duration_phrase(stall)), WHY_FROZEN
         )
-    if card := card_fault(data, node, episode.fact.time_us) or card_fault(data, node, noticed_us):
+    if card := card_fault(data, trouble, node, episode.fact.time_us) or card_fault(data, trouble):
         sources = tuple(Source(line.file, line.line) for line in card.lines)
         yield Cause(
             CauseKind.MACHINE, Basis.CONFIRMED, CERTAIN, card.fault, sources=sources, fix=card.remedy, culprit=card.nic
@@ -209,12 +208,11 @@ def links_down_us(data: ClusterData, time_us: int) -> int:
     return between(events, last_us - LINK_REPORTED, last_us)[0].time_us
 
 
-def suspect_of_loss(data: ClusterData, nodes: Iterable[str], time_us: int) -> Suspect | None:
+def suspect_of_loss(data: ClusterData, trouble: Trouble, nodes: Iterable[str], time_us: int) -> Suspect | None:
     """Return the last package change or disruptive command on one of the nodes, shortly before the links went down."""
     down_us, names = links_down_us(data, time_us), set(nodes)
-    recent = (
-        change for change in reversed(changes_of(data)) if down_us - LINK_DETECTION_TIME <= change.time_us <= down_us
-    )
+    evidence = evidence_on(data, trouble)
+    recent = reversed(evidence.changes_in(TimeRange(down_us - LINK_DETECTION_TIME, down_us)))
     node_changes = (change for change in recent if change.node in names and change.kind in (COMMAND, PACKAGE))
     change = next(
         (change for change in node_changes if change.kind == PACKAGE or _DISRUPTIVE_PROGRAM.fullmatch(change.subject)),
@@ -226,7 +224,7 @@ def suspect_of_loss(data: ClusterData, nodes: Iterable[str], time_us: int) -> Su
         "{change} {when}", change=change.sentence, when=Phrase("at {time}", time=format_time(change.time_us))
     )
     parts = [Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(data, change.sources))]
-    for message in system_messages(data, change.node, TimeRange(change.time_us, down_us), _NETWORK_WORDS.search):
+    for message in evidence.logged(TimeRange(change.time_us, down_us), _NETWORK_WORDS.search, change.node):
         line, text = message.line_texts[0]
         if (
             message.program not in (*CLUSTER_DAEMONS, "sudo")

@@ -7,13 +7,14 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.drbd_status import STANDALONE, drbd_connections
-from ha_report.cluster.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
+from ha_report.cluster.operations.cron_and_timer_jobs import is_recurring_monitor
 from ha_report.cluster.operations.folded_failures import failures, failures_at, failures_of_resource
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import MIN_SERVICE_UPTIME, STOP_FOLLOWS_MONITOR
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.service_endings import service_end
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.evidence.gather import evidence_on_failure
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.results.finding import Aspect, Basis, Part
@@ -58,7 +59,11 @@ def preceding_job_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
     common = [name for name in common if all(name in _jobs_before_each_run(data, other) for other in monitors)]
     if not common:
         return None
-    jobs_per_failure = [{job.name: job.line for job in jobs} for other in monitors for jobs in jobs_before(data, other)]
+    jobs_per_failure = [
+        {job.name: job.line for job in jobs}
+        for other in monitors
+        for jobs in evidence_on_failure(data, other).scheduled_jobs
+    ]
     proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in jobs_per_failure}.values())
     words = {"job": shortened(common[0]), "node": trouble.node, "resource": trouble.resource, "count": len(proof)}
     if len(proof) == 1 or len(common) > 1:
@@ -91,13 +96,13 @@ def _suspected_jobs(data: ClusterData, failure: Failure) -> list[str]:
 
 
 def _jobs_before_each_run(data: ClusterData, failure: Failure) -> list[str]:
-    names_per_run = [{job.name for job in jobs} for jobs in jobs_before(data, failure)]
+    names_per_run = [{job.name for job in jobs} for jobs in evidence_on_failure(data, failure).scheduled_jobs]
     return [name for name in _jobs_before_first_exit(data, failure) if all(name in names for names in names_per_run)]
 
 
 def _jobs_before_first_exit(data: ClusterData, failure: Failure) -> list[str]:
     """Return the jobs that ran before a monitor first failed, except those that began after the service had ended."""
-    jobs = [job for first in jobs_before(data, failure)[:1] for job in first]
+    jobs = [job for first in evidence_on_failure(data, failure).scheduled_jobs[:1] for job in first]
     if jobs and (end := service_end(data, from_failures.trouble_of_failure(data, failure))):
         jobs = [job for job in jobs if job.time_us <= end.time_us]
     return list(dict.fromkeys(job.name for job in jobs))

@@ -51,7 +51,6 @@ from ha_report.logs.reader.continuations import statements_in
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.log_text import few_repeats
 from ha_report.logs.reader.message import LogMessage, is_outside_cluster
-from ha_report.logs.reader.node_messages import system_messages
 from ha_report.times import SECOND
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
@@ -95,7 +94,7 @@ def _logged_messages(data: ClusterData, trouble: Trouble) -> list[ProgramMessage
     """Return the passage that the service said, and then what systemd, the kernel and other programs logged."""
     if trouble.period is None:
         return []
-    others = related_messages(data, trouble.node, trouble.period, trouble.speakers)
+    others = related_messages(data, trouble, trouble.node, trouble.period, trouble.speakers)
     if trouble.failure is None and trouble.kind is not TroubleKind.REPLICATION:
         return others
     ignored = {"systemd", *optional_commands(data, trouble.node, trouble.agent)}
@@ -147,7 +146,7 @@ def messages_in(data: ClusterData, trouble: Trouble, node: str | None, period: T
     return [
         *_own_log_messages(data, trouble, node, period),
         *_start_output(data, trouble, node, period),
-        *related_messages(data, node, period, trouble.speakers),
+        *related_messages(data, trouble, node, period, trouble.speakers),
     ]
 
 
@@ -158,7 +157,7 @@ def _own_log_messages(data: ClusterData, trouble: Trouble, node: str | None, per
 
 @per_cluster
 def related_messages(
-    data: ClusterData, node: str | None, period: TimeRange, names: frozenset[str]
+    data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange, names: frozenset[str]
 ) -> list[ProgramMessage]:
     """Return the system log's messages, except from the cluster and its agents. `names` identify the service.
 
@@ -172,7 +171,7 @@ def related_messages(
         return bool(is_telling) and (is_daemon or is_outside_cluster(line)) and not is_routine(line)
 
     lines: list[tuple[ProgramMessage, str]] = []
-    for message in system_messages(data, node, period, is_wanted):
+    for message in evidence_on(data, trouble).logged(period, is_wanted, node):
         origin = _origin(data, names, message.program, message.text) if message.program else None
         if origin is not None and not message.resource:
             lines += lines_of(message, origin)

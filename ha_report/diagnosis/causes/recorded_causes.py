@@ -7,10 +7,11 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, RECORDER_TICKS, SAME_BOOT
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.evidence.waited.node_silence import NodeSilence, SilenceKind, boot_time_us, silence_of, stalled_samples
+from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.waited.node_silence import NodeSilence, SilenceKind, boot_time_us, stalled_samples
 from ha_report.evidence.waited.polled_files import polled_file
 from ha_report.evidence.waited.recorded_clues import activity, top_user, top_user_for
-from ha_report.evidence.waited.slow_runs import LastingWait, kind_of, wait_of_trouble
+from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
 from ha_report.evidence.waited.wait_words import awaited, halted_state, top_use, who
 from ha_report.history.absences import Onset
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
@@ -25,7 +26,7 @@ def recorded_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause 
     """Return the cause that the recorder's lines show; `result` is the one that the rule offers."""
     if isinstance(trouble, NodeTrouble):
         return _loss_cause(data, trouble, result)
-    wait = wait_of_trouble(data, trouble) if trouble.timed_out or trouble.kind is TroubleKind.FENCING else None
+    wait = evidence_on(data, trouble).wait if trouble.timed_out or trouble.kind is TroubleKind.FENCING else None
     if wait is None:
         return None
     if thing := awaited(wait):
@@ -128,7 +129,7 @@ def _limit_load_step(node: str | None) -> str:
 
 
 def _loss_cause(data: ClusterData, trouble: NodeTrouble, result: Cause) -> Cause | None:
-    episode, silence = trouble.episode, silence_of(data, trouble)
+    episode, silence = trouble.episode, evidence_on(data, trouble).silence
     if (
         silence is None
         or result.basis.names_cause
@@ -188,7 +189,7 @@ def _starvation(data: ClusterData, trouble: NodeTrouble, silence: NodeSilence, c
 
 
 def _held_corosync(data: ClusterData, trouble: NodeTrouble, unexplained: Cause) -> Cause:
-    wait = wait_of_trouble(data, trouble)
+    wait = evidence_on(data, trouble).wait
     if wait is None or (thing := awaited(wait)) is None:
         return unexplained
     clause = Phrase("{who} waited for {thing}", who="corosync", thing=thing)

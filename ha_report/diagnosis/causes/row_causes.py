@@ -27,6 +27,7 @@ from ha_report.diagnosis.causes.symptom_match import (
 )
 from ha_report.diagnosis.probes.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.probes.row_tests import TESTS
+from ha_report.evidence.gather import evidence_on
 from ha_report.history.last_state import cluster_nodes, resource_location
 from ha_report.knowledge.base import needs_service
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, RULED_OUT
@@ -34,7 +35,6 @@ from ha_report.knowledge.model import Advice, CandidateCause, CommandStep, Step,
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import without_header
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.model import Trouble, TroubleKind
@@ -56,7 +56,7 @@ def row_cause(
     symptom = match.symptom
     proof = []
     if symptom.system_log:
-        proof = system_lines(data, trouble.node, trouble.time_us, re.compile(symptom.system_log))[:_MAX_PROOF]
+        proof = evidence_on(data, trouble).lines_near(re.compile(symptom.system_log))[:_MAX_PROOF]
     inquiry = Inquiry(
         data,
         trouble,

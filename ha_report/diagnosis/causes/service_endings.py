@@ -9,12 +9,22 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.time_order import with_times
-from ha_report.diagnosis.causes.cause import Cause, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.causes.cause import (
+    WHO_SENT_THE_SIGNAL,
+    WHY_IT_CRASHED,
+    Cause,
+    CauseKind,
+    MessageOrigin,
+    ProgramMessage,
+)
 from ha_report.diagnosis.causes.program_messages import messages_of
+from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.message_form import LogLevel
-from ha_report.logs.reader.node_messages import system_messages
+from ha_report.results.finding import Basis
 from ha_report.times import SECOND
+from ha_report.translation import Phrase
 from ha_report.troubles.model import Trouble
 
 _SHUTDOWN_REQUEST = lazy_compile(
@@ -24,6 +34,11 @@ _SHUTDOWN_REQUEST = lazy_compile(
 _PROCESS_ENDED = lazy_compile(
     r"process exited, code=(?:exited,? status=([1-9]\d*)|killed, status=\d+/(KILL|TERM|HUP|INT|USR\d))"
 )
+# SIGILL, SIGABRT, SIGBUS, SIGFPE, SIGKILL and SIGSEGV.  The others are also how a service tells its workers to end.
+_FATAL_SIGNAL = lazy_compile(
+    r"(?i)\b(?:(?:terminated|killed|died|exited|crashed) (?:by|with|on|from|due to)|got) signal:? (?P<number>[46789]|11)\b"
+)
+_SIGKILL = "9"
 
 
 class EndedBy(Enum):
@@ -61,9 +76,7 @@ def _ends_of_unit(data: ClusterData, trouble: Trouble) -> Iterator[ServiceEnd]:
         return
     results = dict(sorted(trouble.failure.first.sources, reverse=True))
     stopping = rf": Stopping (?:{re.escape(unit)} |Cluster Controlled {re.escape(trouble.agent_type)}\.)"
-    for message in system_messages(
-        data, trouble.node, trouble.period, lambda line: unit in line or "Stopping " in line
-    ):
+    for message in evidence_on(data, trouble).logged(trouble.period, lambda line: unit in line or "Stopping " in line):
         time_us, source, line = message.second_us, message.source, message.quoted_lines[0]
         is_above = any(number < results.get(file, 0) for file, number in (source, *message.twins))
         is_earlier = is_above or time_us + SECOND <= trouble.period.end_us
@@ -78,6 +91,23 @@ def was_ended_from_outside(data: ClusterData, trouble: Trouble) -> bool:
     """Say whether a running service was stopped or killed externally, so that its logged errors were not fatal."""
     end = service_end(data, trouble)
     return trouble.operation == "monitor" and end is not None and end.by is not EndedBy.ERROR
+
+
+def signal_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
+    """Return the ending of a service which logged, since its last good monitor, that a signal killed one of its processes."""
+    if trouble.operation != "monitor" or trouble.timed_out or was_ended_from_outside(data, trouble):
+        return None
+    for line in messages_of(data, trouble):
+        if line.origin is MessageOrigin.SERVICE and (signal := _FATAL_SIGNAL.search(line.words)):
+            return Cause(
+                kind=CauseKind.ENDING,
+                basis=Basis.NONE,
+                confidence=LIKELY,
+                clause=Phrase("one of its processes was killed by signal {signal}", signal=signal["number"]),
+                message=line,
+                open_question=WHO_SENT_THE_SIGNAL if signal["number"] == _SIGKILL else WHY_IT_CRASHED,
+            )
+    return None
 
 
 def shutdown_request_line(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:

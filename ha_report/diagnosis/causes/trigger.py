@@ -28,11 +28,11 @@ from ha_report.diagnosis.causes.symptom_match import classify_message, error_cla
 from ha_report.diagnosis.probes.paths import missing_link_target
 from ha_report.evidence.activities import (
     Activity,
-    activities_before,
     edits_accounts,
     is_file_change,
     was_running,
 )
+from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_same_or_later
@@ -138,7 +138,7 @@ def _activities_since_last_success(data: ClusterData, trouble: Trouble, *, looks
     if runs and looks_far_back:
         first_us = runs[0].begin_us if runs[0].first.is_exact else START_OF_TIME
         since_us = last_good_start(data, resource, node, onset_us) or first_us
-    activities = activities_before(data, node, trouble.time_us, since_us)
+    activities = evidence_on(data, trouble).activities_since(since_us)
     return [activity for activity in activities if since_us - since_us % SECOND <= activity.begin_us <= onset_us]
 
 

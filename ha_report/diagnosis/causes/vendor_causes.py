@@ -10,13 +10,14 @@ from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.quotations import Testimony
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom, symptom_in_messages
-from ha_report.evidence.activities import Activity, activities_before, was_running
+from ha_report.evidence.activities import Activity, was_running
+from ha_report.evidence.gather import evidence_on
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS
 from ha_report.logs.lines.message_form import LogLevel, clause_of
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.node_messages import end_of_moment
 from ha_report.results.finding import Aspect, Basis, Part
+from ha_report.times import end_of_moment
 from ha_report.translation import Phrase
 from ha_report.troubles.model import Trouble
 from ha_report.vendors.enqueue_replicas import arrival_of_central_services
@@ -230,10 +231,8 @@ def _causes_of_stall(data: ClusterData, trouble: Trouble, known: Cause) -> Itera
 
 def _job_at(data: ClusterData, trouble: Trouble, time_us: int) -> Activity | None:
     """Return the only job that had begun shortly before a time, and was still running or had only just begun."""
-    if trouble.node is None or trouble.time_us is None:
-        return None
     jobs = {}
-    for job in activities_before(data, trouble.node, trouble.time_us, time_us - JOB_STALLS_INSTANCE):
+    for job in evidence_on(data, trouble).activities_since(time_us - JOB_STALLS_INSTANCE):
         age_us = time_us - job.begin_us
         if job.change or job.is_stop or job.name.startswith("SAP") or not 0 <= age_us <= JOB_STALLS_INSTANCE:
             continue

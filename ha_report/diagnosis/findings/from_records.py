@@ -41,5 +41,5 @@ def decided_finding(data: ClusterData, kind: TroubleKind, draft: Finding, *offer
 def with_decision(data: ClusterData, kind: TroubleKind, finding: Finding, *recorded: Cause) -> Finding:
     """Offer a finding's own title, cause and steps against the `recorded` faults, and word it by the one chosen."""
     own = state_cause(finding.title, finding.confidence, finding.cause, open_question=finding.open_question)
-    own = own._replace(kind=CauseKind.RULE, fix=finding.remedy)
+    own = own._replace(kind=CauseKind.RULE, basis=finding.claim.basis or own.basis, fix=finding.remedy)
     return decided_finding(data, kind, finding._replace(remedy=()), *recorded, own)

@@ -19,10 +19,9 @@ from ha_report.diagnosis.causes.preceding_events import onset_of
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.logs.reader.node_messages import end_of_moment
 from ha_report.placement.cib.values import is_true
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.times import SECOND, microseconds
+from ha_report.times import SECOND, end_of_moment, microseconds
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import format_date_time, format_time, listed
 

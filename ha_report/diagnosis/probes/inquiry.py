@@ -19,6 +19,7 @@ from ha_report.cluster.operations.failed_and_healthy_periods import last_good_st
 from ha_report.cluster.time_tolerances import RECENT_CHANGE
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.advice.command_type import concrete_values
+from ha_report.evidence.gather import LazyEvidence, evidence_on
 from ha_report.history.last_state import resource_location
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of
@@ -102,6 +103,11 @@ class Inquiry(NamedTuple):
     def subject(self) -> str:
         """The path or name that a symptom is about; empty if it names none."""
         return concrete_values(self.named).get("subject", "")
+
+    @property
+    def evidence(self) -> LazyEvidence:
+        """The evidence on the trouble."""
+        return evidence_on(self.data, self.trouble)
 
     @property
     def failed_us(self) -> int | None:

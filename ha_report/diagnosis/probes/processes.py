@@ -2,10 +2,8 @@
 
 import posixpath
 import re
-from bisect import bisect_left
 from collections.abc import Iterable, Iterator
 
-from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.lock_holders import held_locks
 from ha_report.cluster.nodes.service_needs import needs_of
@@ -16,7 +14,6 @@ from ha_report.evidence.voice import voice_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.named_things import Error
-from ha_report.logs.reader.node_messages import system_messages
 from ha_report.translation import Phrase
 from ha_report.troubles.model import TimeRange
 from ha_report.wording.phrases import format_time
@@ -51,12 +48,11 @@ def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the kill command that named a process of the service since its last good monitor."""
-    trouble, changes = inquiry.trouble, changes_of(inquiry.data)
+    trouble = inquiry.trouble
     if trouble.operation != "monitor" or trouble.period is None or inquiry.node != trouble.node:
         return
-    first, last = (bisect_left(changes, time_us, key=lambda change: change.time_us) for time_us in trouble.period)
-    for change in changes[first:last]:
-        if change.node != inquiry.node or not change.command or not _KILL.match(change.command):
+    for change in inquiry.evidence.commands:
+        if not change.command or not _KILL.match(change.command):
             continue
         if source := _line_with_own_pid(inquiry, filter(str.isdecimal, change.command.split()), trouble.period.end_us):
             words = {"user": change.user, "command": change.command, "resource": inquiry.resource}
@@ -70,9 +66,9 @@ def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 def _line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], failed_us: int) -> Source | None:
     """Return a line that the service wrote under one of some process IDs, or in which systemd names one as the unit's."""
-    data, voice = inquiry.data, voice_of(inquiry.data, inquiry.trouble)
+    voice = voice_of(inquiry.data, inquiry.trouble)
     if not (numbers := "|".join(pids)):
         return None
     pattern = re.compile(rf"\[(?:{numbers})\]: |(?:process|PID:?) (?:{numbers})\b")
-    messages = system_messages(data, inquiry.node, TimeRange(failed_us - ACTIVITY_LOOK_BACK, failed_us), pattern.search)
+    messages = inquiry.evidence.logged(TimeRange(failed_us - ACTIVITY_LOOK_BACK, failed_us), pattern.search)
     return next((message.source for message in messages if voice.wrote(message)), None)

@@ -36,7 +36,6 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import resource_location
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.logs.lines.message_form import without_header
-from ha_report.logs.reader.node_messages import system_lines
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -146,7 +145,7 @@ def _verify_denied_by_policy(inquiry: Inquiry) -> TestResult:
     """Test whether SELinux or AppArmor logged a denial for the path at that time."""
     name = PurePosixPath(inquiry.subject).name
     pattern = re.compile(_DENIAL.format(name=re.escape(name)))
-    lines = system_lines(inquiry.data, inquiry.node, inquiry.trouble.time_us, pattern) if name else []
+    lines = inquiry.evidence.lines_near(pattern, inquiry.node) if name else []
     if not lines:
         return TestResult(None)  # most denials are only in the audit log
     fact = Phrase("At that time the log says: {line}.", line=without_header(lines[0]))

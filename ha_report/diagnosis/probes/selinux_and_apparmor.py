@@ -17,7 +17,6 @@ from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.logs.reader.node_messages import system_lines
 from ha_report.translation import Phrase
 
 _DENIED = lazy_compile(r'avc: +denied +\{ (?P<access>[^}]{1,200}) \}(?!.*permissive=1)|apparmor="DENIED"')
@@ -58,7 +57,7 @@ def denial_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the denials at that time that concern an object in a message, or else one of the service's programs."""
     trouble = inquiry.trouble
     messages = [message for message in inquiry.messages if Error.DENIED in message.errors]
-    for line in system_lines(inquiry.data, inquiry.node, trouble.time_us, _DENIED):
+    for line in inquiry.evidence.lines_near(_DENIED, inquiry.node):
         denial = _parse_denial(line.text, Source(line.file, line.line))
         target = next(filter(None, (_denied_target(denial, message) for message in messages)), None)
         is_service_process = matches_program_name(denial.fields.get("comm", "").lower(), trouble.speakers)

@@ -3,14 +3,13 @@
 import posixpath
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.config.service_names import matches_program_name
-from ha_report.cluster.grouping import grouped
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.model.node_system import ConfigLine
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
-from ha_report.cluster.nodes.service_config_differences import LineDifference, config_files, differing_lines, key_of
+from ha_report.cluster.nodes.service_config_differences import LineDifference, config_files, key_of
 from ha_report.cluster.operations.failed_and_healthy_periods import last_good_run
 from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
 from ha_report.diagnosis.advice import repairs
@@ -23,6 +22,7 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding import Part
 from ha_report.translation import Phrase
+from ha_report.troubles.model import TimeRange
 from ha_report.wording.phrases import shortened
 
 # An error located in program code is usually caused by the program's input.
@@ -83,7 +83,7 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
 def config_line_parts(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:
     """Yield a part that quotes a line, or shows how it differs on a node where the resource has not failed."""
     for peer in inquiry.peers:
-        for difference in differing_lines(inquiry.data, inquiry.node, peer):
+        for difference in inquiry.evidence.differing_lines(inquiry.node, peer).get(line.path, ()):
             if difference.local == line:
                 yield line_difference_part(inquiry, peer, difference)
                 return
@@ -109,7 +109,7 @@ def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
     current = set()
     if configured:
         current = {value for resource in configured.resources for value in resource.parameters.values()}
-    for change in changes_of(data):
+    for change in inquiry.evidence.changes_in(TimeRange(run.begin_us, END_OF_TIME)):
         old = change.before
         if not old or not change.after:
             continue
@@ -141,7 +141,7 @@ def _peer_difference_faults(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault
     peer = next((peer for peer in inquiry.peers if peer in past_nodes), None)
     if peer is None:
         return
-    differences = grouped(differing_lines(inquiry.data, inquiry.node, peer), lambda difference: difference.path)
+    differences = inquiry.evidence.differing_lines(inquiry.node, peer)
     for path in sorted(paths):
         status = status_of(inquiry.data, inquiry.node, path)
         file_differences = differences.get(path, [])

@@ -38,7 +38,6 @@ class NodeSilence(NamedTuple):
     shortage: str | None = None  # "cpu", "memory" or "io"
 
 
-@per_cluster
 def silence_of(data: ClusterData, trouble: Trouble) -> NodeSilence | None:
     """Return what a lost node did; None if the record does not tell."""
     if not isinstance(trouble, NodeTrouble) or trouble.request:

@@ -7,8 +7,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.recorder_lines import RecorderLine, records_between
 from ha_report.cluster.time_tolerances import TOP_USER_HOLDS
-from ha_report.evidence.waited.node_silence import silence_of
-from ha_report.evidence.waited.slow_runs import LastingWait, kind_of, wait_of_trouble
+from ha_report.evidence.waited.node_silence import NodeSilence
+from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
 from ha_report.evidence.waited.wait_words import awaited, halted_state, top_use, who
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import instant
@@ -16,11 +16,13 @@ from ha_report.translation import Phrase
 from ha_report.troubles.model import Trouble
 
 
-def recorded_clues(data: ClusterData, trouble: Trouble) -> Iterator[Clue]:
+def recorded_clues(
+    data: ClusterData, trouble: Trouble, wait: LastingWait | None, silence: NodeSilence | None
+) -> Iterator[Clue]:
     """Yield what the recorder saw of a trouble, the most direct first."""
-    if silence := silence_of(data, trouble):
+    if silence:
         yield _clue(data, silence.observation, *silence.lines)
-    if wait := wait_of_trouble(data, trouble):
+    if wait:
         yield _clue(data, wait_sentence(wait), *wait.lines)
         yield from _bystanders(data, wait)
         if top := top_user_for(data, trouble.node, wait):

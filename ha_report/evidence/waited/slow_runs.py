@@ -129,7 +129,6 @@ def _run_index(data: ClusterData, node: str | None) -> TimeIndex[SlowRun]:
     return TimeIndex(slow_runs(data, node), lambda run: run.span)
 
 
-@per_cluster
 def wait_of_trouble(data: ClusterData, trouble: Trouble) -> LastingWait | None:
     """Return what the failed run waited for; for a lost node, what its corosync did."""
     time_us = trouble.time_us or trouble.answered_us

@@ -14,7 +14,7 @@ from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.log_text import LineFilter
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
-from ha_report.times import SECOND
+from ha_report.times import SECOND, end_of_moment
 from ha_report.troubles.model import TimeRange
 
 MAX_LINES_READ = 50_000  # of a period, from its end
@@ -22,11 +22,6 @@ MAX_MESSAGES = 600  # that are parsed of these
 _MAX_SYSTEM_LINES = 3000  # of each system log, for one of the many questions that the rules ask
 _SYSTEM_LOG_FORMATS = ("syslog", "journal")
 _SYSTEM_LOG_NAMES = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.log")
-
-
-def end_of_moment(time_us: int) -> int:
-    """Return the latest time that a timestamp can stand for: one in whole seconds covers its second."""
-    return time_us if time_us % SECOND else time_us + SECOND - 1
 
 
 def whole_seconds(period: TimeRange) -> Window:

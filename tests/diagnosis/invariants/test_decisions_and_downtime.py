@@ -1,26 +1,17 @@
-"""Troubles of nodes, links and DRBD record a decision, and the rows of downtime agree with the facts."""
+"""Every trouble records a decision, and the rows of downtime agree with the facts."""
 
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.incidents.resource_downtime import downtime_rows
+from ha_report.results.finding import Topic
 from tests.support.all_cases import OWN, each_case
-
-DECIDING_RULES = (
-    "network-link-lost",
-    "node-hung",
-    "fenced-alive",
-    "drbd-disconnected",
-    "drbd-out-of-sync",
-    "drbd-no-quorum",
-    "drbd-unhealthy",
-)
 
 
 @each_case(OWN)
 def test_a_finding_records_the_cause_that_was_chosen(case):
     for finding in case.findings:
-        if finding.rule in DECIDING_RULES:
+        if finding.claim.topic not in (Topic.RISK, Topic.KNOWN_BUG, Topic.MISSING_DATA):
             assert sum(tested.is_chosen for tested in finding.claim.tested) == 1, finding.title
 
 

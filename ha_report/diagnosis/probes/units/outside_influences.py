@@ -126,7 +126,7 @@ def queued_start_fault(service: UnitInquiry) -> Fault | None:
     is_order_known = after and all("." in name for name in pending)
     if not awaited_units and not is_order_known:
         awaited_units = pending
-    later = journal_of(inquiry.data, service.node, TimeRange(end_us, end_us + UNIT_AFTERMATH))
+    later = journal_of(inquiry.data, inquiry.trouble, service.node, TimeRange(end_us, end_us + UNIT_AFTERMATH))
     late_start = first_match(
         rf"^Starting (?:{re.escape(service.unit.name)}|Cluster Controlled {re.escape(trouble.agent_type)}\.)",
         later,

@@ -278,6 +278,9 @@ def slow_stop_fault(service: UnitInquiry) -> Fault | None:
         fix = service.undo_steps(setting)
     else:
         fix = (*longer, step, *sooner)
+    parts = [why]
+    if (command := service.unit.get("ExecStop")) and command != setting:
+        parts.append(inquiry.fact(Phrase("Its unit has ExecStop={command}.", command=command.value), command.source))
     return service.fault(
-        CERTAIN, title, setting or service.unit.get("TimeoutStopSec", "TimeoutSec"), fix, [why], UNIT_RUN_FAULT
+        CERTAIN, title, setting or service.unit.get("TimeoutStopSec", "TimeoutSec"), fix, parts, UNIT_RUN_FAULT
     )

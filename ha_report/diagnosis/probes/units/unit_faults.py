@@ -80,7 +80,9 @@ def _unit_inquiry(inquiry: Inquiry) -> UnitInquiry:
     service = service._replace(unit=unit._replace(lines=tuple(lines)))
     if trouble.period is None or trouble.node is None:
         return service
-    journal = journal_of(data, trouble.node, TimeRange(trouble.period.begin_us, trouble.period.end_us + SECOND))
+    journal = journal_of(
+        data, trouble, trouble.node, TimeRange(trouble.period.begin_us, trouble.period.end_us + SECOND)
+    )
     # Before version 250, systemd names only the description in its messages on jobs; Pacemaker sets that.
     description = re.escape(trouble.agent_type)
     unit_pattern = re.compile(rf"(?<![\w@.-]){re.escape(name)}\b|Cluster Controlled {description}(?![\w@-]|\.\w)")

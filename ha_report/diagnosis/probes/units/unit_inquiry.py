@@ -19,6 +19,7 @@ from ha_report.diagnosis.causes.cause import MessageOrigin
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.symptom_match import classify_message
 from ha_report.diagnosis.probes.inquiry import UNIT_RUN_FAULT, UNIT_SETTING_FAULT, Fault, Inquiry
+from ha_report.evidence.gather import evidence_on
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import Confidence
@@ -27,11 +28,10 @@ from ha_report.logs.lines.named_things import Message
 from ha_report.logs.lines.quotes import is_routine
 from ha_report.logs.reader.log_text import few_repeats
 from ha_report.logs.reader.message import is_outside_cluster
-from ha_report.logs.reader.node_messages import system_messages
 from ha_report.results.finding import Part
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange
+from ha_report.troubles.model import TimeRange, Trouble
 
 _UNRESTRICTED_VALUES = (
     (r"Limit[A-Z]+|TasksMax|RuntimeMaxSec", "infinity"),
@@ -85,7 +85,7 @@ class JournalLine(NamedTuple):
 
 
 @per_cluster
-def journal_of(data: ClusterData, node: str, period: TimeRange) -> tuple[JournalLine, ...]:
+def journal_of(data: ClusterData, trouble: Trouble, node: str, period: TimeRange) -> tuple[JournalLine, ...]:
     """Return the lines of a period in order, each once."""
     unique_lines: dict[tuple[int, str, str], JournalLine] = {}
     is_new = few_repeats(_MAX_REPEATS)
@@ -93,7 +93,7 @@ def journal_of(data: ClusterData, node: str, period: TimeRange) -> tuple[Journal
     def is_wanted(line: str) -> bool:
         return bool(is_new(line)) and is_outside_cluster(line) and not is_routine(line)
 
-    for message in system_messages(data, node, period, is_wanted):
+    for message in evidence_on(data, trouble).logged(period, is_wanted, node):
         if message.program in CLUSTER_DAEMONS or message.resource:
             continue
         for line, text in message.line_texts:

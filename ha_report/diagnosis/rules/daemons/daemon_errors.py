@@ -20,6 +20,7 @@ from ha_report.diagnosis.causes.deciding_line import concurrent_error
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.pasted_lines import named_resources
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
+from ha_report.diagnosis.findings.concerned_facts import state_of_nodes
 from ha_report.diagnosis.findings.fact_sentences import end_parts
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
@@ -38,6 +39,7 @@ from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Topic
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
+from ha_report.troubles.from_failures import trouble_of_daemon
 from ha_report.troubles.model import TroubleKind
 
 _MAX_QUOTED = 4  # lines of each problem
@@ -48,7 +50,7 @@ _TIMEOUT = lazy_compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
 _MAX_SEARCHED_LINES = 400  # lines from the beginning of a file in which the output of sbd is looked for
 
 
-@rule("daemon-error", topic=Topic.MESSAGE)
+@rule("daemon-error", topic=Topic.MESSAGE, concerns=state_of_nodes)
 def daemon_error(data: ClusterData) -> Iterator[Finding]:
     """Say that a cluster daemon failed to start, exited or has a fault, why, and what is down as a result.
 
@@ -104,7 +106,11 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, ove
     names = {"node": node, "writer": first.program or ""}
     names |= problem.names
     symptom_match = FoundSymptom(symptom, problem.names, agent_known=True, message=first.text)
-    card = card_fault(data, problem.node, problem.first_us) if symptom.needs_network else None
+    card = (
+        card_fault(data, trouble_of_daemon(data, first), problem.node, problem.first_us)
+        if symptom.needs_network
+        else None
+    )
     parts = []
     if card:
         sentence = Phrase(
@@ -155,7 +161,9 @@ def _is_still_reported(data: ClusterData, problem: DaemonProblem) -> bool:
 
 def _concurrent_error_parts(data: ClusterData, problem: DaemonProblem) -> Iterator[Part]:
     """Yield another program's error that began and ended together with the problem."""
-    if line := concurrent_error(data, problem.node, problem.first_us, problem.last_us):
+    if line := concurrent_error(
+        data, trouble_of_daemon(data, problem.events[0]), problem.node, problem.first_us, problem.last_us
+    ):
         words = {"program": line.speaker, "words": line.words}
         sentence = Phrase("Between the first and the last report, {program} logged: {words}.", **words)
         yield Part(Aspect.SAID, sentence, quotes(data, [line.source]), line.speaker, line.words)

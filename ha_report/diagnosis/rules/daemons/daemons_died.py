@@ -14,7 +14,13 @@ from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.event_lookups import distinct_events, events_of, has_time, logged_during, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, base_name
-from ha_report.cluster.nodes.daemon_deaths import COROSYNC, daemon_deaths, departures_caused_by, outage_of_daemon
+from ha_report.cluster.nodes.daemon_deaths import (
+    COROSYNC,
+    daemon_deaths,
+    departures_caused_by,
+    fatal_signal_report,
+    outage_of_daemon,
+)
 from ha_report.cluster.operations.folded_failures import result_lines
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system
@@ -38,8 +44,7 @@ from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER_DAEMONS
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_reports
-from ha_report.troubles.model import TroubleKind
+from ha_report.troubles.from_failures import trouble_of_daemon
 from ha_report.wording.phrases import listed
 
 _EXECUTORS = ("pacemaker-execd", "lrmd")
@@ -94,6 +99,8 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
     first, deaths = events[0], [death_facts(data)[event] for event in events]
     related_events = [event for event in distinct_events(events_of(data, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
              if event.writer == node and daemon in (event.value or event.text)]  # fmt: skip
+    if daemon == COROSYNC:
+        related_events += filter(None, (fatal_signal_report(data, event) for event in events))
     hang_reports, failed = _hang_reports(data, daemon, first), _failures_without_executor(data, daemon, first)
     losses = [episodes(data)[departure] for departure in departures_caused_by(data, events)][-1:]
     effects = [
@@ -136,7 +143,7 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
         remedy=remedy,
         claim=Claim(over_us=rejoined_after_boot(data, node, events[-1].time_us), facts=ids_of(*deaths, *effects)),
     )
-    trouble = trouble_of_reports(data, TroubleKind.DAEMON, [first], {})
+    trouble = trouble_of_daemon(data, first)
     return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, deaths[-1])))
 
 
@@ -166,7 +173,7 @@ def _diagnostic_steps(data: ClusterData, node: str | None, daemon: str, time_us:
 def _cause_sentences(
     node: str | None, daemon: str, related_events: list[Event], hang_reports: list[Event]
 ) -> Iterator[str]:
-    if daemon == COROSYNC:
+    if daemon == COROSYNC and not any(event.kind == "unit-failed" for event in related_events):
         yield Phrase(
             "Pacemaker on {node} lost its connection to corosync. The log shows no clean"
             " shutdown of corosync: it crashed or was killed.",

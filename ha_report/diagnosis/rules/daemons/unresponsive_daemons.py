@@ -10,6 +10,7 @@ from ha_report.cluster.config.lookups import collected_nodes, machine_facts
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import CollectedNode, RunningProcess
 from ha_report.diagnosis.advice import cluster_daemons, system, watch
+from ha_report.diagnosis.findings.concerned_facts import state_of_nodes
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.history.last_state import has_stopped_cluster, is_node_up
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
@@ -26,7 +27,7 @@ _ITEMS_BY_DAEMON = {
 }
 
 
-@rule("daemon-unanswering")
+@rule("daemon-unanswering", concerns=state_of_nodes)
 def daemon_unanswering(data: ClusterData) -> Iterator[Finding]:
     """Say that a cluster daemon is frozen, or did not respond on a node while the logs were being collected."""
     frozen = list(_frozen_daemon_findings(data))

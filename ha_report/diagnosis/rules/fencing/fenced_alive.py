@@ -56,7 +56,7 @@ def _early_rejoin_finding(data: ClusterData, event: Event, boot: Boot) -> Findin
     words = {"node": boot.node, "by": event.value or Phrase("another node")}
     return Finding(
         confidence=CERTAIN,
-        cause=Phrase("It was notified that {by} had fenced it only after its boot.", **words),
+        cause=Phrase("Only after its boot was {node} notified that {by} had fenced it.", **words),
         parts=(*fact_parts(data, [fact_of_boot(data, boot)]), _STAYS_STOPPED),
         node=boot.node,
         time=utc(event.time_us),

@@ -14,7 +14,7 @@ from ha_report.diagnosis.causes.symptom_match import error_class_symptom
 from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.clues import clue_of
-from ha_report.evidence.done import done_before
+from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.repeated_errors import repeated_error
 from ha_report.evidence.used_things import used_things
 from ha_report.evidence.voice import voice_of_resource
@@ -106,5 +106,5 @@ def _changes_before(data: ClusterData, run: RunInterval, error: LogMessage) -> l
     period = TimeRange(error.time_us - TROUBLE_ONSET, error.time_us)
     trouble = Trouble(TroubleKind.MESSAGE, run.resource, run.node, error.time_us, period)
     used = used_things(data, voice_of_resource(data, run.resource), (error.text,), ())
-    done = [clue for clue in done_before(data, trouble, period, used, ()) if used.is_named_in(clue.text)]
+    done = [clue for clue in evidence_on(data, trouble).done(period, used) if used.is_named_in(clue.text)]
     return [Part(Aspect.CHANGED, Phrase("{change}.", change=clue.text), clue.proof) for clue in done[-_MAX_CHANGES:]]

@@ -17,6 +17,7 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.pasted_lines import is_at_the_end
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.claim_subjects import has_only_notices
+from ha_report.diagnosis.findings.concerned_facts import open_fencing
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
@@ -54,7 +55,7 @@ _PLACEHOLDER_FIELDS = (
 _LEFTOVER = lazy_compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
-@rule("lone-report", after_others=True)
+@rule("lone-report", after_others=True, concerns=open_fencing)
 def lone_report(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say what the most serious message in a log means, if no other rule finds a cause and no recovery follows it."""
     is_alone = has_only_notices(data, findings)

@@ -48,6 +48,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_lost_nodes import trouble_of_link
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed
 
@@ -185,7 +186,7 @@ def _faulty_rings(data: ClusterData, node: str | None) -> list[Event]:
 def _lost_token_finding(data: ClusterData, silence: Silence) -> Finding:
     """Return the finding that corosync lost contact, with the fault of a network card and the fencing that followed."""
     event = silence.report
-    card = card_fault(data, event.writer, event.time_us)
+    card = card_fault(data, trouble_of_link(data, event.writer, event.time_us))
     title = Phrase("{node|This node} lost contact with another node", node=event.writer)
     unknown = Part(Aspect.OPEN, Phrase("These files do not show which node it was, or whether it came back."))
     finding = Finding(
@@ -265,7 +266,7 @@ def _card_causes(
     data: ClusterData, loss: Finding, time_us: int | None, later_steps: tuple[str, ...] = ()
 ) -> Iterator[Cause]:
     """Offer the fault of a network card as the cause of a lost link."""
-    if card := card_fault(data, loss.node, time_us):
+    if card := card_fault(data, trouble_of_link(data, loss.node, time_us)):
         details = Phrase("{node} lost it because {fault}.", node=loss.node, fault=card.fault)
         offer = state_cause(loss.title, CERTAIN, details)
         yield offer._replace(clause=card.fault, evidence=card.lines, fix=(*card.remedy, *later_steps))

@@ -14,6 +14,7 @@ from ha_report.cluster.nodes.conflicting_memberships import separated_nodes
 from ha_report.cluster.nodes.firewall import Packet, probe_firewall
 from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
+from ha_report.diagnosis.findings.concerned_facts import state_of_network
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.numerals import whole_number
@@ -25,7 +26,7 @@ _DEFAULT_PORT = 5405
 _DEFAULTS = {"mcastport": str(_DEFAULT_PORT), "knet_transport": "udp"}  # the others depend on the version
 
 
-@rule("cluster-network-setup")
+@rule("cluster-network-setup", concerns=state_of_network)
 def cluster_network_setup(data: ClusterData) -> Iterator[Finding]:
     """Say why nodes cannot reach each other: corosync.conf differs, a node lacks its address, or a firewall blocks it.
 

@@ -19,6 +19,7 @@ from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_st
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.node_causes import WHY_FROZEN, suspect_of_loss, token_timeout_parts
+from ha_report.diagnosis.findings.concerned_facts import state_of_network
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, state_headline
 from ha_report.diagnosis.findings.from_records import decided_finding, state_cause, with_decision
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
@@ -45,12 +46,13 @@ from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_lost_nodes import trouble_of_split
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
 
-@rule("network-link-lost", topic=Topic.NETWORK, repeats=True)
+@rule("network-link-lost", topic=Topic.NETWORK, repeats=True, concerns=state_of_network)
 def network_link_lost(data: ClusterData) -> Iterator[Finding]:
     """Say that a node was cut off, lost a link or its ping target, or was frozen for some time.
 
@@ -111,7 +113,7 @@ def _partition_causes(data: ClusterData, partition: Partition, fact: Fact) -> It
         title = headline(fact, describe_start(stalls, None).text)
         steps = tuple(stall_steps(data, frozen, stall_seconds(stalls[0])))
         yield state_cause(title, confidence, WHY_FROZEN)._replace(parts=token_timeout_parts(data, frozen), fix=steps)
-    suspect = suspect_of_loss(data, _nodes(partition), partition.begin_us)
+    suspect = suspect_of_loss(data, trouble_of_split(data, partition), _nodes(partition), partition.begin_us)
     if suspect is None:
         yield from _network_causes(data, partition, fact, confidence)
         return
@@ -123,8 +125,9 @@ def _partition_causes(data: ClusterData, partition: Partition, fact: Fact) -> It
 def _network_causes(
     data: ClusterData, partition: Partition, fact: Fact, confidence: Confidence, occasion: str = ""
 ) -> Iterator[Cause]:
+    trouble = trouble_of_split(data, partition)
     for node in partition.cut_off or _nodes(partition):
-        if card := card_fault(data, node, fact.time_us) or card_fault(data, node, partition.begin_us):
+        if card := card_fault(data, trouble, node, fact.time_us) or card_fault(data, trouble, node):
             why = card.fault if node == fact.node else Phrase("on {node}, {fault}", node=node, fault=card.fault)
             offer = state_cause(headline(fact, why) + occasion, confidence)
             yield offer._replace(node=node, evidence=card.lines, fix=card.remedy)
@@ -269,7 +272,6 @@ def quorum_device_silent(data: ClusterData) -> Iterator[Finding]:
             confidence=CAUSE_UNKNOWN,
             title=title,
             cause=votes if facts.expected_votes and facts.total_votes else "",
-            parts=(Part(Aspect.OPEN, reasons),),
             evidence=quotes(data, [facts.sources["device_votes"], facts.sources.get("total_votes")]),
             remedy=(
                 Phrase("Check on each node whether the device is connected, and if not, why:"),
@@ -278,13 +280,15 @@ def quorum_device_silent(data: ClusterData) -> Iterator[Finding]:
             verify=(Phrase("The Qdevice row must show a vote:"), QUORUM),
             claim=Claim(lacks_redundancy=bool(facts.quorate)),
         )
-        yield _with_known_cause(data, finding)
+        recorded = list(_device_causes(data, finding))
+        if not recorded:
+            finding = finding._replace(parts=(Part(Aspect.OPEN, reasons),))
+        yield with_decision(data, TroubleKind.LINK, finding, *recorded)
 
 
-def _with_known_cause(data: ClusterData, finding: Finding) -> Finding:
-    """Return the finding with the cause that the files show, in place of the possible causes."""
+def _device_causes(data: ClusterData, silence: Finding) -> Iterator[Cause]:
+    """Offer the reason that the files show for the missing vote."""
     reason = next(why_no_device_vote(data), None)
-    if reason is None or not (reason.file and reason.line):
-        return finding
-    cause = Part(Aspect.CAUSE, reason.text + ".", quotes(data, [Source(reason.file, reason.line)]))
-    return finding._replace(parts=(cause,), remedy=reason.steps)
+    if reason and reason.file and reason.line:
+        part = Part(Aspect.CAUSE, reason.text + ".", quotes(data, [Source(reason.file, reason.line)]))
+        yield state_cause(silence.title, CAUSE_UNKNOWN, silence.cause)._replace(parts=(part,), fix=reason.steps)

@@ -45,6 +45,7 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
+from ha_report.diagnosis.findings.concerned_facts import state_of_network
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, with_reason
 from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
 from ha_report.diagnosis.findings.state_clauses import split_clause
@@ -71,7 +72,7 @@ _NETWORK_OR_KEYS = Phrase(
 )
 
 
-@rule("split-brain", topic=Topic.SPLIT, repeats=True)
+@rule("split-brain", topic=Topic.SPLIT, repeats=True, concerns=state_of_network)
 def split_brain(data: ClusterData) -> Iterator[Finding]:
     """Say that parts of the cluster ran separately, each with its own DC, and which resources ran on both, and for how long."""
     for partition in partitions(data):

@@ -15,9 +15,10 @@ from ha_report.cluster.operations.folded_failures import result_lines
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
+from ha_report.diagnosis.findings.concerned_facts import state_of_nodes
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.findings.from_failures import merge_evidence
-from ha_report.diagnosis.findings.from_records import with_decision
+from ha_report.diagnosis.findings.from_records import decided_finding, state_cause, with_decision
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
@@ -152,7 +153,7 @@ def _first_module_frame(lines: Iterable[Evidence]) -> KernelStackFrame | None:
     return next((KernelStackFrame(match["function"], match["module"], line) for line, match in matches if match), None)
 
 
-@rule("kernel-bug")
+@rule("kernel-bug", concerns=state_of_nodes)
 def kernel_bug(data: ClusterData) -> Iterator[Finding]:
     """Say that the kernel of a node hit a bug, and in which module and process.
 
@@ -194,10 +195,7 @@ def _kernel_bug_finding(data: ClusterData, event: Event) -> Finding:
     if processes:
         title += Phrase(", in the process {process}", process=processes[0][1])
     frame_lines = (frame.line,) if frame else ()
-    return Finding(
-        confidence=CERTAIN,
-        title=title,
-        cause=Phrase.joined(cause),
+    draft = Finding(
         parts=(*fact_parts(data, fenced), Part(Aspect.MEANING, impact)),
         node=event.writer,
         time=utc(event.time_us),
@@ -212,6 +210,7 @@ def _kernel_bug_finding(data: ClusterData, event: Event) -> Finding:
             system.RUNNING_KERNEL.on(event.writer),
         ),
     )
+    return decided_finding(data, TroubleKind.HUNG_NODE, draft, state_cause(title, CERTAIN, Phrase.joined(cause)))
 
 
 def _steps_to_restart(data: ClusterData, bug: Event) -> Iterator[str]:

@@ -26,6 +26,7 @@ from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin,
 from ha_report.diagnosis.advice.logs_and_checks import recorder_steps
 from ha_report.diagnosis.causes.cause import WHO_STOPPED_IT, Cause, CauseKind
 from ha_report.diagnosis.causes.node_causes import suspect_of_loss
+from ha_report.diagnosis.findings.concerned_facts import state_of_network
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.from_failures import merge_evidence
@@ -64,7 +65,7 @@ _BY_STONITH_ADMIN = Phrase(
 )
 
 
-@rule("node-lost", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True)
+@rule("node-lost", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True, concerns=state_of_network)
 def node_lost(data: ClusterData) -> Iterator[Finding]:
     """Say that a node was lost without a shutdown: it crashed, froze, lost power or its network.
 
@@ -115,11 +116,12 @@ def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
     draft = _draft(data, episode)._replace(remedy=(*first_steps, *_steps_to_find_cause(data, episode), *last_steps))
     frame = FindingFrame(partial(loss_headline, episode.fact), first_steps, last_steps)
     is_machine_fault = episode.onset in (Onset.PANIC, Onset.WATCHDOG) or episode.stall
-    suspect = None if is_machine_fault else suspect_of_loss(data, [node], noticed_us)
+    trouble = trouble_of_episode(data, episode)
+    suspect = None if is_machine_fault else suspect_of_loss(data, trouble, [node], noticed_us)
     if suspect:
         frame = frame._replace(occasion=suspect.clause)
     offer = _offer(data, episode, has_suspect=suspect is not None)
-    finding = investigate_draft(data, offer, draft, trouble_of_episode(data, episode), frame)
+    finding = investigate_draft(data, offer, draft, trouble, frame)
     if suspect:
         finding = finding._replace(parts=(*finding.parts, *suspect.parts), remedy=(*suspect.steps, *finding.remedy))
     return finding if _is_unclean(episode) else finding._replace(confidence=LIKELY)

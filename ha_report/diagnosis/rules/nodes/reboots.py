@@ -23,6 +23,7 @@ from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
     not_enabled_clause,
     with_requester_named,
 )
+from ha_report.evidence.gather import evidence_on
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import fact_of_boot, lasting_absence
 from ha_report.facts.model import Fact, FactKind
@@ -36,7 +37,6 @@ from ha_report.history.remaining_effects import NodeOutsideCluster, outside_clus
 from ha_report.history.service_state import down_resources
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.message_form import without_header
-from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -102,7 +102,7 @@ def _requested_reboot_finding(data: ClusterData, end: BootEnd) -> Finding:
         evidence=quotes(data, end.sources),
         claim=Claim(facts=ids_of(fact), trouble_id=fact_of_boot(data, end.boot).id),
     )
-    return with_requester_named(data, draft, trouble_of_boot(end), fact)
+    return with_requester_named(data, draft, trouble_of_boot(data, end), fact)
 
 
 def _unplanned_reboot_finding(data: ClusterData, end: BootEnd, severity: str) -> Finding:
@@ -132,7 +132,7 @@ def _unplanned_reboot_finding(data: ClusterData, end: BootEnd, severity: str) ->
             trouble_id=fact_of_boot(data, end.boot).id,
         ),
     )
-    return investigate_draft(data, offer, draft, trouble_of_boot(end), frame)
+    return investigate_draft(data, offer, draft, trouble_of_boot(data, end), frame)
 
 
 @rule("node-outside", until_node_returns=True)
@@ -195,7 +195,9 @@ def _not_rejoined_finding(data: ClusterData, node: str, outside: NodeOutsideClus
 def _boot_context_parts(data: ClusterData, boot: Boot, request: ShutdownRequest | None) -> Iterator[Part]:
     """Yield who asked for a boot, and the line about a unit that was masked or disabled just before."""
     if request:
-        for line in system_lines(data, boot.node, request.time_us, _UNIT_DISABLED)[:1]:
+        for line in evidence_on(data, trouble_of_boot(data, boot_ends(data)[boot])).lines_near(
+            _UNIT_DISABLED, time_us=request.time_us
+        )[:1]:
             yield Part(
                 Aspect.CAUSE, Phrase("Before the boot, the log says: {line}.", line=without_header(line)), (line,)
             )

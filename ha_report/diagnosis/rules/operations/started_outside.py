@@ -9,6 +9,7 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.cluster.operations.found_running import FoundRunning, found_running
 from ha_report.diagnosis.advice import check, reprobe_command, system, watch
+from ha_report.diagnosis.findings.concerned_facts import state_of_resources
 from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
@@ -19,7 +20,7 @@ from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
 
-@rule("started-outside")
+@rule("started-outside", concerns=state_of_resources)
 def started_outside(data: ClusterData) -> Iterator[Finding]:
     """Say that a resource ran before the cluster started it, which means that another program also starts it.
 

@@ -16,6 +16,7 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, diagnostic_steps, set_failure_timeout, watch
+from ha_report.diagnosis.findings.concerned_facts import state_of_resources
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.all_facts import facts_of_resource
@@ -32,7 +33,7 @@ from ha_report.wording.phrases import listed
 _LINES_SEARCHED_AFTER_START = 400
 
 
-@rule("start-pending", depth=Depth.STATE)
+@rule("start-pending", depth=Depth.STATE, concerns=state_of_resources)
 def start_pending(data: ClusterData) -> Iterator[Finding]:
     """Say that a start has been running for some time, and had not ended when the last status was taken."""
     for start, length_us in starts_under_way(data):
@@ -140,7 +141,7 @@ def _remedy(data: ClusterData, stale: StaleFailure) -> Iterator[str]:
         yield from set_failure_timeout(data, failure.resource)
 
 
-@rule("shown-failed", depth=Depth.STATE)
+@rule("shown-failed", depth=Depth.STATE, concerns=state_of_resources)
 def shown_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that a status shows a resource as FAILED, if nothing shows which operation failed and why.
 

@@ -32,11 +32,10 @@ from ha_report.diagnosis.causes.trigger import triggering_change_part
 from ha_report.diagnosis.findings.from_cause import quotation_part
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.gather import evidence_on, evidence_on_failure
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.message_form import without_header
-from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Basis, Finding
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
@@ -94,7 +93,7 @@ def _is_address(data: ClusterData, failure: Failure) -> bool:
 @per_cluster
 def _has_address_agent_logged(data: ClusterData, resource: str, node: str | None) -> bool:
     first = failures_at(data, resource, node)[:1]
-    lines = (line for failure in first for line in system_lines(data, node, failure.time_us, _ADDRESS_AGENT_TAG))
+    lines = (line for failure in first for line in evidence_on_failure(data, failure).lines_near(_ADDRESS_AGENT_TAG))
     return any(resource in _ADDRESS_AGENT_TAG.findall(line.text) for line in lines)
 
 
@@ -117,7 +116,7 @@ def _last_good_result(data: ClusterData, failure: Failure) -> Event | None:
 def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     address = (parameters_at(data, first.resource, first.time_us) or {}).get("ip")
-    last, lines = _last_good_result(data, first), system_lines(data, first.node, first.time_us, _NETWORK)[:3]
+    last, lines = _last_good_result(data, first), evidence_on_failure(data, first).lines_near(_NETWORK)[:3]
     is_address_shared = any(
         resource.id == first.resource for resources in duplicate_addresses(data).values() for resource in resources
     )
@@ -169,7 +168,7 @@ def _with_removal_by_hand(data: ClusterData, failures: list[Failure], conclusion
 
 def _removal_command(data: ClusterData, failure: Failure) -> Change | None:
     address = (parameters_at(data, failure.resource, failure.time_us) or {}).get("ip")
-    for change in evidence_on(data, from_failures.trouble_of_failure(data, failure)).commands:
+    for change in evidence_on_failure(data, failure).commands:
         if (removal := _ADDRESS_REMOVAL.match(change.command_text)) and removal["address"] == address:
             return change
     return None
@@ -201,7 +200,7 @@ def _alternative_explanations(data: ClusterData, failure: Failure, address: str 
 def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     trouble = from_failures.trouble_of_failure(data, first)
-    last, nearby = _last_good_result(data, first), system_lines(data, first.node, first.time_us, _KILLED)
+    last, nearby = _last_good_result(data, first), evidence_on_failure(data, first).lines_near(_KILLED)
     service_lines = [
         line for line in nearby if any(name in line.text.partition(": ")[2].lower() for name in trouble.speakers)
     ]

@@ -33,9 +33,9 @@ from ha_report.diagnosis.causes.deciding_line import (
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
+from ha_report.evidence.gather import evidence_on_failure
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.logs.reader.node_messages import system_lines
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
@@ -139,16 +139,15 @@ def _search_steps(data: ClusterData, trouble: Trouble) -> Iterator[str]:
 def _was_merely_slow(data: ClusterData, failure: Failure, limit_ms: int | None) -> bool:
     """Say whether an operation usually comes near its limit, or the recorder saw it at work."""
     from ha_report.diagnosis.checks.measurements import is_usually_near_limit  # noqa: PLC0415 - loads the checks
-    from ha_report.evidence.waited.slow_runs import wait_of_trouble  # noqa: PLC0415 - only for timeouts
 
-    wait = wait_of_trouble(data, from_failures.trouble_of_failure(data, failure))
+    wait = evidence_on_failure(data, failure).wait
     if wait and wait.kind == "busy":
         return True
     return limit_ms is not None and is_usually_near_limit(data, failure.resource, failure.operation, limit_ms)
 
 
 def _overload_lines(data: ClusterData, failures: list[Failure]) -> list[Evidence]:
-    return [line for failure in failures for line in system_lines(data, failure.node, failure.time_us, _LOAD)][:2]
+    return [line for failure in failures for line in evidence_on_failure(data, failure).lines_near(_LOAD)][:2]
 
 
 def _last_messages_sentence(agent_lines: list[Evidence]) -> Phrase:

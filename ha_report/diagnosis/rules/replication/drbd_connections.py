@@ -22,6 +22,7 @@ from ha_report.copies.model import CopyState
 from ha_report.diagnosis.advice import turn_on_fencing, watch
 from ha_report.diagnosis.advice.drbd import node_of, show_drbd, steps_to_reconnect
 from ha_report.diagnosis.causes.preceding_events import failures_caused_by_disconnection
+from ha_report.diagnosis.findings.concerned_facts import state_of_drbd
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.diagnosis.findings.from_records import with_decision
 from ha_report.diagnosis.rule_definition import rule
@@ -39,7 +40,7 @@ _CHECK_AGAIN = Phrase(
 )
 
 
-@rule("drbd-disconnected")
+@rule("drbd-disconnected", concerns=state_of_drbd)
 def drbd_disconnected(data: ClusterData) -> Iterator[Finding]:
     """Say that a node dropped the connection of a DRBD device, most likely after a split brain, and whose data is current."""
     for device, statuses in drbd_statuses(data).items():
