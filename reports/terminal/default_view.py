@@ -63,6 +63,8 @@ def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> 
     plan = numbered_steps(finding, report.node_names) if finding else []
     if report.verdict.is_healthy:
         return _healthy_lines(report, len(plan), terminal)
+    if finding and not (finding.claim.outages or finding.restore or finding.resource):
+        plan = [step._replace(number=number) for number, step in enumerate((*_obstacle_step(report), *plan), 1)]
     printed: list[str] = []
     others = {
         "titles": [*other_incident_lines(report, terminal), ""],
@@ -89,6 +91,18 @@ def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> 
         if len(printed) <= most_lines:
             break
     return printed
+
+
+def _obstacle_step(report: Report) -> list[RemedyStep]:
+    """Return the first step for a failure in the recovery that has left a ban, unless it needs the steps after it."""
+    account = report.told_incident.account if report.told_incident else ()
+    banned_from = {link.node for link in account if link.holds and link.kind is FactKind.BANNED}
+    proofs = [link.proof for link in account if link.kind is FactKind.FAILED and link.node in banned_from]
+    for finding in _listed_findings(report):
+        if finding.evidence in proofs:
+            first = numbered_steps(finding, report.node_names)[:1]
+            return [step for step in first if all(command.effect == "reads" for command in step.commands)]
+    return []
 
 
 def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool, is_over: bool) -> Iterator[_Selection]:
@@ -186,23 +200,9 @@ def _other_finding_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     if others:
         yield from terminal.heading(terminal.say("Also found"))
     listed = _listed_findings(report)
-    for finding in listed:
-        yield from _headlines([finding], terminal)
-        if _outlasts_headline(report, finding):
-            for step in numbered_steps(finding, report.node_names)[:1]:
-                if not step.commands:  # a command needs the steps around it
-                    yield from terminal.wrapped(step.sentence, "    ", "    ")
+    yield from _headlines(listed, terminal)
     if more := len(others) - len(listed):
         yield f"  ... {terminal.say.counted('{count} more finding', '{count} more findings', more)}"
-
-
-def _outlasts_headline(report: Report, finding: Finding) -> bool:
-    """Say whether an error of the headline's incident still keeps its resource off a node, while the headline's trouble is over."""
-    first = report.verdict.finding
-    if first is None or first.claim.over_us is None or set(first.claim.incidents).isdisjoint(finding.claim.incidents):
-        return False
-    bans = ((fact.resource, fact.node) for fact, _ in report.facts if fact.kind is FactKind.BANNED and fact.lasts)
-    return finding.severity == "error" and (finding.resource, finding.node) in bans
 
 
 def _headlines(findings: Iterable[Finding], terminal: Terminal) -> Iterator[str]:

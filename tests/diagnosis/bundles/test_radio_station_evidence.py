@@ -25,7 +25,7 @@ def test_a_hanging_stop_shows_its_command_and_what_that_said():
 
 def test_a_fault_that_outlasts_the_loss_of_a_node_gets_its_step():
     shown = run("show", "03-latent-typo")
-    assert "correct what the message reports about /etc/radio/encoder.conf" in shown
+    assert "1. Correct line 2 of /etc/radio/encoder.conf" in shown
     assert "useradd" not in shown
 
 
