@@ -73,7 +73,8 @@ def _facts_by_line(data: ClusterData) -> dict[Source, str]:
 def _positions_by_fact(data: ClusterData) -> dict[str, list[int]]:
     positions: dict[str, list[int]] = {}
     for position, incident in enumerate(incidents_of(data)):
-        for fact in incident.facts:
+        request = None if incident.troubles else incident.request  # if nothing failed, it is the fault
+        for fact in filter(None, (request, *incident.facts)):
             positions.setdefault(fact.id, []).append(position)
     return positions
 

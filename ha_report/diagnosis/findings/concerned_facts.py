@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.diagnosis.claim_subjects import affected_nodes, affected_resources
-from ha_report.facts.all_facts import facts_during, facts_of, facts_of_node
+from ha_report.facts.all_facts import facts_during, facts_of, facts_of_node, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset
@@ -22,6 +22,11 @@ def state_of_resources(data: ClusterData, finding: Finding) -> Iterator[Fact]:
     if finding.claim.depth is Depth.STATE:
         outages = [*_lasting(data, OUTAGES), *outages]
     return (fact for fact in outages if fact.resource and family_of(data, fact.resource) in families)
+
+
+def last_outage(data: ClusterData, finding: Finding) -> list[Fact]:
+    """Return the outage that a pending start is to end."""
+    return facts_of_resource(data, finding.resource, *OUTAGES)[-1:] if finding.resource else []
 
 
 def state_of_nodes(data: ClusterData, finding: Finding) -> Iterator[Fact]:
