@@ -49,3 +49,4 @@ class ServiceAvailability(NamedTuple):
     downtime: Bounds
     planned_downtime: Bounds
     percent: tuple[float | None, float]  # the least, if known, and the most; planned downtime does not count
+    has_unseen_time: bool = False  # the upper bounds include time outside its outages for which the files cannot tell

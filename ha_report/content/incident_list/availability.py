@@ -53,6 +53,7 @@ def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceA
                 downtime=downtime,
                 planned_downtime=Bounds(planned[name][1], most_planned_us),
                 percent=(least_percent, 100 * (1 - least_us / length_us)),
+                has_unseen_time=unseen[name] > 0,
             )
         )
     return rows

@@ -1,6 +1,6 @@
 """Builds the entries of the list."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.content.summary.told_incident import leading_finding, opening_statement
@@ -8,6 +8,7 @@ from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.interventions import was_carrying_out
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.course import RecoveryCourse, course_of, other_courses_of
@@ -48,7 +49,8 @@ def incident_entries(
 
 def planned_entries(data: ClusterData) -> tuple[IncidentEntry, ...]:
     """Return the planned work."""
-    return tuple(_planned_entry(data, work) for work in planned_work_of(data))
+    sequels = {each.request.id: each.number for each in incidents_of(data) if each.request and was_carrying_out(each)}
+    return tuple(_planned_entry(data, work, sequels) for work in planned_work_of(data))
 
 
 def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, title: str) -> IncidentEntry:
@@ -92,9 +94,12 @@ def _gives_reason(finding: Finding) -> bool:
     return finding.basis is Basis.QUOTED or (finding.basis.names_cause and finding.confidence != "possible")
 
 
-def _planned_entry(data: ClusterData, work: Incident) -> IncidentEntry:
+def _planned_entry(data: ClusterData, work: Incident, sequels: Mapping[str, int | None]) -> IncidentEntry:
     account = account_of(data, work, (), RecoveryCourse())
-    return _entry(data, work, account, account.links[0].statement.text)
+    entry = _entry(data, work, account, account.links[0].statement.text)
+    if not entry.response and work.request and (number := sequels.get(work.request.id)):
+        return entry._replace(response=Phrase("see incident {number}", number=str(number)))
+    return entry
 
 
 def _response(incident: Incident, account: IncidentAccount, *, was_stranded: bool) -> str:

@@ -194,13 +194,18 @@ def _recovery_statements(scope: PostmortemScope) -> Iterator[Statement]:
                 phases=listed(phases),
             )
         yield statement_of(text, main.facts)
-    elif main and main.end is None and course.obstacles:
+    elif main and main.end is None and course.obstacles and not _is_barred_from_acting(scope):
         yield statement_of(
             Phrase("The cluster found no server to take over {service}", service=main.service), main.facts
         )
     failed_fencings = {link.statement.facts for link in scope.account.links if link.kind is FactKind.FENCING_FAILED}
     yield from (delay for delay in course.delays if delay.facts not in failed_fencings)
     yield from (*course.race, *course.replication)
+
+
+def _is_barred_from_acting(scope: PostmortemScope) -> bool:
+    """Say whether the cluster may not touch the service, however many servers could run it."""
+    return any(link.holds and link.kind in (FactKind.HELD, FactKind.MAINTENANCE) for link in scope.account.links)
 
 
 def _remaining_problems(scope: PostmortemScope) -> Iterator[str | Statement]:

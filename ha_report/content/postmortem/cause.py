@@ -6,6 +6,7 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.content.postmortem.blocks import bullets, paragraph
 from ha_report.content.postmortem.internal_details import without_source_location
 from ha_report.content.postmortem.scope import PostmortemScope
+from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
@@ -85,6 +86,8 @@ def _fault_blocks(scope: PostmortemScope, finding: Finding) -> Iterator[Postmort
 def _cause_sentences(finding: Finding) -> list[str]:
     """Return the title, and what is open about it."""
     title = as_sentence(finding.title)
+    if finding.open_question == WHAT_LED_TO_IT:
+        return [title, Phrase("The records do not show what led to that.")]
     if finding.open_question:
         return [title, Phrase("{label}: {text}", label=Phrase("Still open"), text=as_sentence(finding.open_question))]
     if finding.basis is Basis.NONE:

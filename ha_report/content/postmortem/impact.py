@@ -1,6 +1,6 @@
 """The postmortem's Impact section: the downtime of each service."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
@@ -41,7 +41,9 @@ def interruption_statement(scope: PostmortemScope) -> Statement | None:
         return None
     whole = [with_planned_stop(scope.data, each) for each in scope.incident.outages if each.service == main.service]
     length = including_planned_stop(for_how_long(total_length(each.elapsed for each in whole)), whole)
-    if main.end is None:
+    if main.end is None and length and len(whole) > 1:
+        text = Phrase("Service has been interrupted {length} in all, and is still down", length=length)
+    elif main.end is None:
         text = Phrase("The outage has lasted {length} and is not over", length=length) if length else _NOT_OVER
     elif length and _hit_only_replicas(scope):
         text = Phrase("The replication of SAP's locks was interrupted {length}", length=length)
@@ -70,7 +72,12 @@ def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
         yield _downtime_statement(scope, whole)
         if whole[0].includes_planned_stop:
             yield _planned_stop_statement(scope, whole[0], service_outages[0])
-    down = {fact.resource for outage in proven for fact in outage.facts}
+    unproven = _ended_unproven_outages(scope, {outage.service for outage in proven})
+    for service, own in grouped(unproven, lambda outage: outage.service).items():
+        length = for_how_long(total_length(outage.length for outage in own))
+        text = Phrase("{service} may have been down {length|}", service=service, length=length)
+        yield statement_of(text, [fact for outage in own for fact in outage.facts])
+    down = {fact.resource for outage in (*proven, *unproven) for fact in outage.facts}
     facts = scope.incident.facts if scope.incident else ()
     possible_outages = {
         fact.resource: fact
@@ -79,6 +86,12 @@ def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
     }
     unintended = (fact for fact in possible_outages.values() if fact.how not in INTENDED_DOWNTIME)
     yield from describe_facts(unintended, time_formatter(scope.data))
+
+
+def _ended_unproven_outages(scope: PostmortemScope, told_services: Collection[str]) -> list[ServiceOutage]:
+    outages = scope.incident.outages if scope.incident else ()
+    lasting = {outage.service for outage in outages if outage.end is None}
+    return [outage for outage in outages if outage.service not in told_services and outage.service not in lasting]
 
 
 def _planned_stop_statement(scope: PostmortemScope, whole: ServiceOutage, unplanned: ServiceOutage) -> Statement:

@@ -12,7 +12,9 @@ from ha_report.incidents.account.model import LinkRole
 from ha_report.translation import Phrase
 from ha_report.wording.statements import Statement, statement_of
 
-_STOP_BY_HAND = lazy_compile(r" ran (?:sudo )?(?:systemctl (?:stop|restart|kill)|p?kill(?:all)?) ")
+_STOP_BY_HAND = lazy_compile(
+    r" ran (?:sudo )?(?:systemctl (?:stop|restart|kill)|service \S+ (?:stop|restart)|p?kill(?:all)?) "
+)
 
 
 def prevention_statements(scope: PostmortemScope) -> Iterator[Statement]:

@@ -103,6 +103,8 @@ def _indexed_troubles(data: ClusterData, number: int | None) -> tuple[list[Fact]
 def can_explain(finding: Finding, trouble: Fact) -> bool:
     """Say whether a finding can give a trouble's cause.  One on a refused start or a fencing may only mention it."""
     if finding.claim.topic is Topic.HELD_BACK:
+        if trouble.kind is FactKind.NO_QUORUM:
+            return trouble.lasts and (finding.claim.includes_quorum or trouble.id in finding.claim.stated)
         is_named = trouble.id in finding.claim.facts or trouble.id in finding.claim.stated
         return (
             trouble.kind is FactKind.PING_LOST and (is_named or trouble.lasts)

@@ -8,7 +8,12 @@ from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.incidents.account.commands import confirming_command, is_cluster_command, joining_command
+from ha_report.incidents.account.commands import (
+    confirming_command,
+    is_cluster_command,
+    joining_command,
+    leaving_command,
+)
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course import RecoveryCourse
@@ -29,8 +34,22 @@ def trigger_links(data: ClusterData, incident: Incident, fault: Finding | None) 
         earlier = [fact for fact in _causing_changes(data, incident, fault) if fact.span[0] <= begin_us + ROUNDING]
         for fact in earlier[-_MAX_TRIGGERS:]:
             yield _action_link(data, LinkRole.TRIGGER, [fact])
-    if incident.request and _was_carrying_out(incident):
-        yield _request_link(data, incident, _last_order(data, incident, incident.request))
+    if incident.request and was_carrying_out(incident):
+        for order in dict.fromkeys([incident.request, _last_order(data, incident, incident.request)]):
+            yield _request_link(data, incident, order)
+    if incident.troubles and incident.troubles[0].kind is FactKind.NO_QUORUM:
+        yield from _shutdown_links(data, incident.troubles[0])
+
+
+def _shutdown_links(data: ClusterData, lost_quorum: Fact) -> Iterator[AccountLink]:
+    """Yield the shutdowns that took away the votes for a quorum."""
+    if (time_us := lost_quorum.time_us) is None:
+        return
+    absences = facts_during(data, (time_us, time_us), FactKind.ABSENT)
+    shutdowns = [fact for fact in absences if fact.how == "request" and order_of(fact) <= time_us]
+    if shutdowns and time_us - order_of(shutdowns[-1]) <= SETTLED:
+        for fact in shutdowns[-_MAX_TRIGGERS:]:
+            yield _action_link(data, LinkRole.TRIGGER, [leaving_command(data, fact) or fact])
 
 
 def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
@@ -42,7 +61,7 @@ def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
     return next((fact for fact in changes if (fact.resource, fact.how) == (request.resource, request.how)), request)
 
 
-def _was_carrying_out(incident: Incident) -> bool:
+def was_carrying_out(incident: Incident) -> bool:
     """Say whether the first trouble can have come of a request.  A later failed monitor or crash is a coincidence."""
     return not incident.troubles or _is_failed_action(incident.troubles[0])
 
@@ -60,6 +79,8 @@ def _causing_changes(data: ClusterData, incident: Incident, finding: Finding) ->
     if not changed:
         lines += finding.evidence
     causing = _changes_in(data, lines)
+    if incident.troubles and incident.troubles[0].kind is FactKind.ABSENT:  # no setting makes a node vanish
+        causing = [fact for fact in causing if fact.how not in CONFIGURATION_KINDS]
     if incident.troubles and _is_failed_action(first := incident.troubles[0]):
         orders = (fact for fact in _changes_in(data, changed) if fact.how in (*CONFIGURATION_KINDS, TICKET))
         causing += [fact for fact in orders if order_of(first) - order_of(fact) <= SETTLED][-1:]

@@ -40,10 +40,20 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
         for outage in ended[:1] + ended[1:][-1:]:  # the failures in between are counted in their own link
             if link := _arrival_link(data, outage, transfers):
                 is_outcome = main is not None and service == main.service and outage is outages[-1]
+                if is_outcome and (detour := _detour(data, outages, link.node)):
+                    link = link._replace(brief=Phrase("moved it to {node} and back", node=detour))
                 yield link if is_outcome else link._replace(brief=None)
     yield from _return_links(data, incident)
     yield from _boot_links(incident)
     yield from _expired_ban_links(data, incident)
+
+
+def _detour(data: ClusterData, outages: Sequence[ServiceOutage], last_node: str | None) -> str | None:
+    """Return the node on which a service ran between leaving its node and returning to it."""
+    first, last = outages[0].facts[0], outages[-1].facts[0]
+    run = run_after(data, first)
+    has_returned = first.kind is FactKind.DOWN and first.node == last_node != last.node
+    return last.node if has_returned and run and run.node == last.node else None
 
 
 def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:

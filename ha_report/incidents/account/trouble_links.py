@@ -26,6 +26,7 @@ from ha_report.results.finding import Finding, Topic
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from ha_report.wording.labels import OTHER_LABEL
+from ha_report.wording.phrases import listed
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar
 from ha_report.wording.times import time_formatter
 
@@ -108,6 +109,10 @@ def _fault_link(data: ClusterData, onset: Sequence[Fact], repeats: Sequence[Fact
         if facts[0].kind not in (FactKind.LINK_DOWN, first[0].kind) and facts[0].how not in _IMPLIED_ABSENCES
     ]
     text = link.statement.text
+    if first[0].kind is FactKind.PING_LOST and not repeats:
+        nodes = sorted({str(fact.node) for fact in onset if fact.kind is FactKind.PING_LOST})
+        if len(nodes) > 1:
+            text = Phrase("{nodes} lost their connection to the ping target", nodes=listed(nodes))
     if graver:
         text = Phrase.joined([link.statement.sentence, describe_start(graver[-1], time_formatter(data)).text])
     return link._replace(statement=link.statement._replace(text=text, facts=ids_of([*first, *onset, *repeats])))

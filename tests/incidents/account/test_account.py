@@ -12,6 +12,7 @@ from tests.support.paths import ROOT
 
 MORNING = demo.path("morning")
 EARLY_RETURN = ROOT / "tests/data/units/back-before-the-token"
+LIVE = ROOT / "tests/data/field/live"
 
 
 def run(*arguments):
@@ -47,6 +48,52 @@ def test_the_headline_tells_the_fault_and_a_pager_what_is_wrong_now():
     assert "was back before" in json.loads(run("show", EARLY_RETURN, "--format", "json"))["headline"]
 
 
-def test_the_trigger_of_a_failed_restart_is_the_order_to_start():
+def test_the_triggers_of_a_failed_restart_are_its_two_orders():
     listed = json.loads(run("list", ROOT / "tests/data/field/live/recorded-share-hangs/in", "--format", "json"))
-    assert "to start portal" in listed["incidents"][-1]["account"][0]["text"]
+    stop, start = listed["incidents"][-1]["account"][:2]
+    assert (stop["role"], start["role"]) == ("trigger", "trigger")
+    assert "stop" in stop["text"]
+    assert "to start portal" in start["text"]
+
+
+def last_incident(case):
+    return json.loads(run("list", LIVE / case / "in", "--format", "json"))["incidents"][-1]
+
+
+def test_a_standby_is_an_obstacle_after_the_crash_of_another_node_and_not_its_trigger():
+    links = roles_and_kinds(last_incident("standby-forgotten-node-dies"))
+    assert links[0] == ("fault", "absent")
+    assert ("obstacle", "standby") in links
+
+
+def test_the_shutdowns_that_cost_the_quorum_are_its_triggers():
+    links = roles_and_kinds(last_incident("two-of-three-patched"))
+    assert links[:3] == [("trigger", "absent"), ("trigger", "absent"), ("fault", "no-quorum")]
+    assert "do not establish" not in render(report_of(LIVE / "two-of-three-patched/in"))
+
+
+def test_a_fault_on_all_nodes_names_them_all():
+    assert "node01 and node02" in last_incident("pingd-gateway-gone")["account"][0]["text"]
+
+
+def test_a_service_that_came_back_to_its_node_is_listed_with_its_detour():
+    assert "node02 and back" in " ".join(run("list", LIVE / "corosync-not-scheduled/in").split())
+
+
+def test_planned_work_that_went_wrong_points_to_its_incident():
+    assert "see incident 1" in run("list", LIVE / "fs-held-by-loop-mount/in").partition("Planned work")[2]
+
+
+def test_a_blocked_service_is_not_said_to_lack_a_server():
+    text = render(report_of(LIVE / "fs-held-by-loop-mount/in"))
+    assert "is blocked" in text
+    assert "found no server" not in text
+
+
+def test_totals_say_why_they_exceed_their_rows():
+    assert "upper bounds include" in run("list", LIVE / "standby-forgotten-node-dies/in")
+    assert "upper bounds include" not in run("list", LIVE / "pingd-gateway-gone/in")
+
+
+def test_the_sum_of_several_interruptions_is_not_the_age_of_the_last():
+    assert "in all, and is still down" in render(report_of(LIVE / "starts-then-dies/in"))
