@@ -7,7 +7,8 @@ from ha_report.cluster.config.lookups import agent_of
 from ha_report.cluster.config.service_names import service_names
 from ha_report.cluster.event_lookups import events_about
 from ha_report.cluster.time_tolerances import REPLICA_RETRIES, SETTLED
-from ha_report.copies.model import ReplicationGap
+from ha_report.copies.model import CopyState, ReplicationGap
+from ha_report.copies.states import copy_history
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 
@@ -20,13 +21,17 @@ def trouble_of_gap(data: ClusterData, gap: ReplicationGap) -> Trouble:
 
 def trouble_of_replica(data: ClusterData, resource: str, node: str, time_us: int | None, *, lasts: bool) -> Trouble:
     """Return the trouble of a replica that did not follow at a time."""
-    agent = agent_of(data, resource)
+    agent, period = agent_of(data, resource), None
+    if time_us:  # what it logged before it last caught up is over
+        states = copy_history(data, resource).get(node, ())
+        synced = (copy.since_us or 0 for copy in states if copy.state is CopyState.IN_SYNC and copy.time_us < time_us)
+        period = TimeRange(max([time_us - SETTLED, *synced]), time_us + REPLICA_RETRIES)
     return Trouble(
         kind=TroubleKind.REPLICATION,
         resource=resource,
         node=node,
         time_us=time_us,
-        period=TimeRange(time_us - SETTLED, time_us + REPLICA_RETRIES) if time_us else None,
+        period=period,
         agent=agent,
         speakers=service_names(data, resource, agent),
         lasts=lasts,

@@ -20,6 +20,7 @@ from tests.support.paths import ROOT
         ("r-rename", "after /etc/redis/redis.conf changed", "rename-command"),
         ("r-shutdown", "stopped from outside the cluster", "monitor on node02: the server was not running when"),
         ("p-expired", "No replica to take over", "nothing to do"),
+        ("p-killed", "rm /var/lib/pgsql/tmp/PGSQL.lock", "says: /bin/cp"),
         ("p-healthy", "nothing to do", "No replica to take over"),
         ("p-maxconn", "promotion of pgsql was still under way on node02", "Check the promotion scores"),
         ("r-rename", "start of redis was still under way on node01, node02 and node03", "Check the promotion scores"),
@@ -31,3 +32,14 @@ def test_the_report_agrees_with_what_happened(case, true, false):
     text = " ".join(result.stdout.split())
     assert true in text
     assert false not in text
+
+
+@pytest.mark.parametrize(
+    ("case", "words"),
+    [("r-masterauth", "rejects the replica's login"), ("p-own-logs", "repuser has expired on node01")],
+)
+def test_a_broken_replication_leads_although_no_operation_failed(case, words):
+    bundle = ROOT / "tests/data/year_end_hardening" / case / "in/bundle.tar.xz"
+    text = " ".join(CliRunner().invoke(main, ["show", str(bundle)], catch_exceptions=False).stdout.split())
+    assert words in text
+    assert "nothing to do" not in text

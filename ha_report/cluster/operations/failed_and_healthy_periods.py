@@ -44,7 +44,7 @@ _UNITS_MS = {"": 1000, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_
 
 
 def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
-    """Return the period of the first failed run; for a recurring monitor, since the previous run or the start."""
+    """Return the period of the first failed run; for a recurring monitor, since the previous run, start or promotion."""
     if (end_us := failure.time_us) is None:
         return None
     duration_us = _timeout_us(data, failure) if failure.timed_out else DEFAULT_TIMEOUT
@@ -58,6 +58,9 @@ def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
     starts = _start_times(data, failure.resource, failure.node)
     if index := bisect_right(starts, end_us):
         begin_us = max(begin_us, _start_period(data, failure, failure.node, starts[index - 1]).begin_us)
+    for result in between(results_of(data, failure.resource), begin_us, end_us):
+        if (result.operation, result.node, result.rc) == ("promote", failure.node, OcfRc.OK) and result.time_us:
+            begin_us = max(begin_us, result.time_us - ROUNDING)
     return TimeRange(begin_us, end_us)
 
 
