@@ -62,9 +62,6 @@ def proof_section(report: Report, say: Language) -> MarkdownSection:
 
 def agents_line(report: Report) -> str | None:
     """Return the line that names the agent of each resource or fence device that failed, that of the headline first."""
-    finding = report.verdict.finding
-    if finding and finding.claim.topic is Topic.LOST_NODE and finding.resource is None:
-        return None  # under this headline, an agent would be taken for the cause of the loss
     agent_by_resource = {base_name(row.id): row.agent for row in report.resources if row.agent}
     agent_by_resource |= {row.subject: row.value for row in report.settings if row.kind == "primitive" and row.subject}
     agent_by_resource |= {

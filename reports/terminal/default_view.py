@@ -6,7 +6,6 @@ Where that is too long, the least important parts are left to `--all`.  No sente
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal, NamedTuple
 
-from ha_report.facts.model import FactKind
 from ha_report.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.report_data import Report
@@ -63,8 +62,6 @@ def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> 
     plan = numbered_steps(finding, report.node_names) if finding else []
     if report.verdict.is_healthy:
         return _healthy_lines(report, len(plan), terminal)
-    if finding and not (finding.claim.outages or finding.restore or finding.resource):
-        plan = [step._replace(number=number) for number, step in enumerate((*_obstacle_step(report), *plan), 1)]
     printed: list[str] = []
     others = {
         "titles": [*other_incident_lines(report, terminal), ""],
@@ -91,18 +88,6 @@ def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> 
         if len(printed) <= most_lines:
             break
     return printed
-
-
-def _obstacle_step(report: Report) -> list[RemedyStep]:
-    """Return the first step for a failure in the recovery that has left a ban, unless it needs the steps after it."""
-    account = report.told_incident.account if report.told_incident else ()
-    banned_from = {link.node for link in account if link.holds and link.kind is FactKind.BANNED}
-    proofs = [link.proof for link in account if link.kind is FactKind.FAILED and link.node in banned_from]
-    for finding in _listed_findings(report):
-        if finding.evidence in proofs:
-            first = numbered_steps(finding, report.node_names)[:1]
-            return [step for step in first if all(command.effect == "reads" for command in step.commands)]
-    return []
 
 
 def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool, is_over: bool) -> Iterator[_Selection]:

@@ -29,11 +29,11 @@ def test_a_fault_that_outlasts_the_loss_of_a_node_gets_its_step():
     assert "useradd" not in shown
 
 
-def test_the_ticket_on_a_lost_node_names_no_agent_and_asks_for_no_journal_that_it_has(tmp_path):
-    run("analyze", "03-latent-typo", "-o", str(tmp_path))
+def test_the_ticket_on_a_lost_node_asks_for_no_journal_that_it_has(tmp_path):
+    run("analyze", "06-quorum", "-o", str(tmp_path))
     ticket = (tmp_path / "report.md").read_text()
     assert "attach the event log of the BMC" in ticket
-    assert "Agent:" not in ticket
+    assert "journalctl -b -1" not in ticket
 
 
 def test_the_signal_that_ended_corosync_belongs_to_its_death():
