@@ -155,7 +155,7 @@ logs_of_replicas() (
         ! is_remote "$path" || continue
         [ -d "$path" ] || { printf '%s\n' "$path"; continue; }
         set -- $(for folder in "$path" "$path/log" "$path/pg_log"; do
-            ! is_remote "$folder" && [ -d "$folder" ] || continue
+            if is_remote "$folder" || [ ! -d "$folder" ]; then continue; fi
             # Beside MySQL's data, *.log holds transactions or queries.
             case $folder in /var/log) ;; *log*) list_folder "$folder" '*.log *.err' '' ;; *) list_folder "$folder" '*.err' '' ;; esac
         done </dev/null | without_request_logs | tail -n 1000)
