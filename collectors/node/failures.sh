@@ -135,6 +135,7 @@ echo'
 named_logs() { failed_output | latest_paths | logs_among "$1"; } 2>/dev/null
 
 # Does the same for the logs that failed resources have open, or name in a configuration, a command line or a unit.
+# Those of replicated databases need no failure.  Sets scale.
 configured_logs() {
     note_failed_services
     note_scale
