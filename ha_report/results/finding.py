@@ -6,6 +6,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Event, Evidence
 from ha_report.results.trouble_evidence import TroubleEvidence
+from ha_report.translation import Phrase
+
+WHAT_LED_TO_IT = Phrase("what led to that is not known")  # the most general open question
 
 
 class Topic(Enum):

@@ -91,8 +91,8 @@ def lines(listing: IncidentList, terminal: Terminal, arguments: Sequence[str], *
             totals = [row[:-1] for row in totals]
         yield from _table(totals, terminal, wraps=False)
         if any(service.has_unseen_time for service in listing.services):
-            note = Phrase("The upper bounds include time in which the logs do not show whether a service ran.")
-            yield from terminal.wrapped(note, "", "")
+            caveat = Phrase("The upper bounds include time in which the logs do not show whether a service ran.")
+            yield from terminal.wrapped(caveat, "", "")
     if listing.notes:
         yield ""
     for note in listing.notes:

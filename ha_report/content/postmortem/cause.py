@@ -6,11 +6,10 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.content.postmortem.blocks import bullets, paragraph
 from ha_report.content.postmortem.internal_details import without_source_location
 from ha_report.content.postmortem.scope import PostmortemScope
-from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
-from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import microseconds
 from ha_report.translation import Phrase

@@ -14,7 +14,6 @@ from ha_report.results.finding import Basis, Claim, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.model import Trouble
 
-WHAT_LED_TO_IT = Phrase("what led to that is not known")
 WHY_IT_CRASHED = Phrase("why the process crashed is not known")
 WHO_SENT_THE_SIGNAL = Phrase("who sent the signal is not known")
 WHO_STOPPED_IT = Phrase("who stopped it is not known")

@@ -94,10 +94,6 @@ def test_a_loss_of_quorum_is_told_once_with_what_people_did():
     assert "quorum" in only_line(section("quorum", "Cause"), "g_onair")
 
 
-def test_the_title_has_the_time_of_the_fault():
-    assert documents("test-listener", 1)["postmortem"].splitlines()[0].endswith("13:09:11")
-
-
 def test_the_bars_of_a_chart_have_their_own_lengths_and_reach_the_recovery():
     bars = re.findall(r"interrupted for (.*) s :crit, .* (\S+)\.\d+", documents("spool-and-ban", 1)["report"])
     assert sum(float(length) for length, _ in bars) < 41

@@ -25,7 +25,7 @@ from ha_report.cluster.operations.folded_failures import result_lines
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
-from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.findings.from_cause import investigate_draft
@@ -41,7 +41,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.remaining_effects import rejoined_after_boot
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER_DAEMONS
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 from ha_report.troubles.from_failures import trouble_of_daemon

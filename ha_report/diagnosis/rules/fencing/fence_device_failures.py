@@ -28,7 +28,7 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
 from ha_report.diagnosis.advice import fence_devices as of_devices
 from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
-from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.symptom_search import symptom_for
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline
 from ha_report.diagnosis.findings.from_cause import investigate_draft
@@ -42,7 +42,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import resource_location
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.logs.lines.message_clarity import clearest_message
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures

@@ -40,7 +40,6 @@ from ha_report.diagnosis.advice import (
     show_resource,
     turn_on_fencing,
 )
-from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline, ids_of, with_reason
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
@@ -59,7 +58,7 @@ from ha_report.logs.lines.status_lines import (
     status_lines_with_marks,
     unclean_nodes,
 )
-from ha_report.results.finding import Aspect, Claim, Finding, Part
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles.model import TroubleKind

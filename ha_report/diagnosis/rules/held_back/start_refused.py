@@ -7,7 +7,7 @@ from ha_report.cluster.config.lookups import TRUE, properties_of, property_sourc
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.advice import watch
-from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_records import decided_finding
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
@@ -16,7 +16,7 @@ from ha_report.history.last_state import is_down_now
 from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
-from ha_report.results.finding import Basis, Claim, Finding
+from ha_report.results.finding import WHAT_LED_TO_IT, Basis, Claim, Finding
 from ha_report.times import utc
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed

@@ -8,14 +8,14 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.operations.haresources import FailedScript, failed_scripts, is_started_again
 from ha_report.diagnosis.advice import cluster_daemons, system
-from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.logs.lines.message_clarity import clarity, clearest_message
-from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures

@@ -29,13 +29,13 @@ from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import FAILURES_TOGETHER
 from ha_report.diagnosis.advice import Command, diagnostic_steps, kernel_log, services, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
-from ha_report.diagnosis.causes.cause import WHAT_LED_TO_IT, Cause, CauseKind
+from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.numerals import whole_number
-from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import abbreviated_list_of
 
