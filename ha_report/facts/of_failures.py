@@ -23,7 +23,7 @@ from ha_report.history.mode_switches import (
     switch_in_status,
     switched_on_periods,
 )
-from ha_report.history.model import ANY_NODE
+from ha_report.history.model import ANY_NODE, Membership
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
@@ -173,7 +173,8 @@ def _erasures(data: ClusterData, resource: str, node: str) -> list[SwitchObserva
         if event.kind == "resource-cleaned" or (event.kind == "fail-count" and event.value in _CLEARED_COUNT_VALUES)
     ]
     for absence in absences_of(data, node):
-        if absence.onset not in _ONSETS_KEEPING_HISTORY or absence.fenced or absence.boots:
+        has_restarted = absence.boots or any(period.state == Membership.STARTING for period in absence.periods)
+        if absence.onset not in _ONSETS_KEEPING_HISTORY or absence.fenced or has_restarted:
             latest_us = (
                 first_of(absence.fenced and absence.fenced.end_us, absence.end and absence.end.latest_us)
                 or absence.noticed_us

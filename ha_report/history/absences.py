@@ -5,13 +5,13 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_about, logged_by
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.boots import boots_by_node
 from ha_report.cluster.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.cluster.nodes.departures import Departure, leave_message
-from ha_report.cluster.nodes.fencing import FenceRequest, Fencing, fence_requests, fencing_succeeded, fencings
+from ha_report.cluster.nodes.fencing import FenceRequest, Fencing, fence_requests, fencings
 from ha_report.cluster.nodes.membership_changes import join_times
 from ha_report.cluster.nodes.partitions import departures_of_absent
 from ha_report.cluster.nodes.remote_nodes import has_lost_connection, last_good_monitor_us, remote_nodes
@@ -25,7 +25,6 @@ from ha_report.cluster.time_tolerances import (
     LONGEST_TOKEN,
     LOSS_REPORTED,
     MEMBERSHIP_COMPLETE,
-    NEW_MEMBERSHIP,
     ONE_MOMENT,
     ROUNDING,
 )
@@ -37,6 +36,7 @@ from ha_report.history.away_periods import (
     split_by_absence,
 )
 from ha_report.history.frozen_nodes import frozen_since
+from ha_report.history.late_fencing_notices import exited_on_late_fencing_notice
 from ha_report.history.model import Membership, NodePeriod
 from ha_report.history.periods import history_of
 from ha_report.history.reboot_causes import BootEnd, ShutdownKind, boot_ends, panic_of
@@ -217,7 +217,9 @@ def _last_alive_us(absence: Absence) -> int | None:
 def _onset(data: ClusterData, absence: Absence, run: AwayPeriods) -> Onset:
     first, departure, fenced = absence.periods[0], absence.departure, absence.fenced
     ending = absence.boots[0].how if absence.boots else ShutdownKind.UNKNOWN
-    if _exited_on_late_fencing_notice(data, absence, run) or _has_lost_corosync(data, absence):
+    if exited_on_late_fencing_notice(data, run, departure, absence.request, fenced) or _has_lost_corosync(
+        data, absence
+    ):
         return Onset.LEFT
     if _was_disconnected_without_quorum(data, absence):
         return Onset.UNKNOWN
@@ -259,24 +261,6 @@ def _has_lost_corosync(data: ClusterData, absence: Absence) -> bool:
     if absence.periods[0].state != Membership.SHUT_DOWN or absence.departure is None:
         return False
     return any(line in corosync_stops_under_pacemaker(data) for line in absence.departure.proof)
-
-
-def _exited_on_late_fencing_notice(data: ClusterData, absence: Absence, run: AwayPeriods) -> bool:
-    """Say whether Pacemaker exited because it heard of its node's fencing only after the boot that followed it."""
-    time_us = absence.noticed_us
-    if time_us is None:
-        return False
-    was_notified = logged_by(data, absence.node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
-    delay_us = NEW_MEMBERSHIP if absence.fenced else LONGEST_TOKEN  # the notice of an earlier fencing awaits the token
-    has_restarted = logged_by(data, absence.node, time_us - delay_us, time_us, "stack-started")
-    if run.before and was_notified and has_restarted:
-        return True
-    is_clean_exit = absence.departure is not None and absence.departure.kind == "shutdown"  # so it was not reset now
-    if is_clean_exit and absence.periods[0].state == Membership.FENCED and run.before and absence.request:
-        return is_later(run.before.begin_us, absence.request.time_us)
-    has_just_joined = run.before is not None and is_same_or_later(run.before.begin_us, time_us - ONE_MOMENT)
-    results = logged_about(data, absence.node, time_us - ONE_MOMENT, time_us, "fencing-result")
-    return has_just_joined and absence.periods[0].state == Membership.SHUT_DOWN and any(map(fencing_succeeded, results))
 
 
 def _has_fallen_silent(data: ClusterData, absence: Absence, departure: Departure) -> bool:

@@ -64,8 +64,12 @@ def is_observed(data: ClusterData, resource: str, begin_us: int, end_us: int) ->
 def unobserved_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
     """Return the latest time in a period at which a resource may have started unobserved; None if there is none."""
     ends = []
+    recorded_stops = []  # these prove a visit to a node, however short the period
     for node in _nodes_with_log_gaps(data):
-        limit_us = min(end_us, _idle_since(data, resource, node, begin_us))
+        idle_us = _idle_since(data, resource, node, begin_us)
+        limit_us = min(end_us, idle_us)
+        if begin_us < idle_us - ROUNDING <= end_us and _log_gaps(data, node).touches(limit_us, limit_us):
+            recorded_stops.append(limit_us)
         for first_us, last_us in _log_gaps(data, node).overlapping(begin_us, limit_us):
             # If the node was lost, the resource needed no time to move back.
             is_lost = last_us < limit_us and _absence_spans(data, node).touches(last_us, last_us)
@@ -75,8 +79,8 @@ def unobserved_until(data: ClusterData, resource: str, begin_us: int, end_us: in
                 halted_us = absence.halt.latest_us if absence else None
                 ends.append(min(last_of(last_us, halted_us), limit_us))
     if not ends or _is_continuous_recovery(data, resource, begin_us, end_us):
-        return None
-    return max(ends)
+        return last_of(*recorded_stops)
+    return max([*ends, *recorded_stops])
 
 
 def unobserved_times(data: ClusterData, resource: str, node: str, begin_us: int, end_us: int) -> list[SpanUs]:

@@ -192,7 +192,7 @@ def _last_seen_up_us(data: ClusterData, node: str) -> int:
     if any(file.marks_stopped_cluster for file in node_files):
         return END_OF_TIME
     ends = (file.last_time_us for file in node_files if file.last_time_us and data.quotes.line_count(file.path))
-    return max(ends, default=0)
+    return max(ends, default=START_OF_TIME)
 
 
 def has_booted_since(data: ClusterData, node: str, time_us: int | None) -> bool:

@@ -147,7 +147,7 @@ def _down_unnoticed_us(data: ClusterData, node: str, since_us: int, time_us: int
         last_us, restart_us = boot.last_us, boot.time_us
     else:  # the node was a member, so any start of corosync is a restart
         starts = logged_by(data, node, begin_us + 1, time_us - 1, "stack-started") if since_us else []
-        restart_us = next((event.time_us for event in starts if "Corosync Cluster " in event.text), 0)
+        restart_us = next((event.time_us for event in starts if "Corosync Cluster " in event.text), START_OF_TIME)
         node_events = timed_between(written_by(data, node), since_us, restart_us - ROUNDING)
         if not node_events or logged_by(data, node, begin_us, time_us, "stack-stopping", "stack-stopped"):
             return None

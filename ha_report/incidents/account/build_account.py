@@ -72,11 +72,11 @@ def _position(link: AccountLink) -> tuple[int, int]:
 
 
 def _position_among(others: Sequence[AccountLink], link: AccountLink) -> tuple[int, int]:
-    """Place a node's exit after the fencing that it heard of, which another node may have logged a moment later."""
+    """Place a node's return or exit after its fencing, which another node may have logged a moment later."""
     time_us, rank = _position(link)
-    if link.kind is FactKind.FENCING_NOTIFIED:
+    if link.kind is FactKind.FENCING_NOTIFIED or (link.kind, link.role) == (FactKind.ABSENT, LinkRole.RESPONSE):
         fencings = (_position(each)[0] for each in others if each.kind is FactKind.FENCED and each.node == link.node)
-        time_us = next((each for each in fencings if 0 < each - time_us <= FENCING_RESULT_SPREAD), time_us)
+        time_us = next((each + 1 for each in fencings if 0 < each - time_us <= FENCING_RESULT_SPREAD), time_us)
     return time_us, rank
 
 
