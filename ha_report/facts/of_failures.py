@@ -6,13 +6,14 @@ from collections.abc import Iterator
 from ha_report.cluster.changes.earlier_settings import meta_at, resource_at, was_fencing_off
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import migration_threshold_of, primitives_in
-from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, distinct_events, events_of, logged_by
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event, FailCount, OcfRc, Source, base_name
 from ha_report.cluster.operations.folded_failures import failures, failures_at, sources_of
 from ha_report.cluster.operations.model import Failure
+from ha_report.cluster.operations.reported_failures import is_replayed_count
 from ha_report.cluster.time_order import follows_within
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, EARLIEST_JOIN, ONE_MOMENT, ROUNDING
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.history.absences import Onset, absences_of
 from ha_report.history.final_status import last_status
@@ -349,11 +350,7 @@ def _bans_from_fail_counts(
 
 
 def _time_of_count(data: ClusterData, count: Event) -> Bounds:
-    """Return when a fail count was set.  A node that joins logs the older counts of its peers as if they were new."""
-    if count.time_us is None or count.writer is None or count.writer == count.node:
-        return at(count.time_us)
-    is_joining = logged_by(data, count.writer, count.time_us - EARLIEST_JOIN, count.time_us, "stack-started")
-    return Bounds(None, count.time_us) if is_joining else at(count.time_us)
+    return Bounds(None, count.time_us) if is_replayed_count(data, count) else at(count.time_us)
 
 
 def _start_observations(data: ClusterData, resource: str, node: str) -> Iterator[SwitchObservation]:

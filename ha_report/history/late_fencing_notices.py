@@ -4,7 +4,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import logged_about, logged_by
 from ha_report.cluster.nodes.departures import Departure
 from ha_report.cluster.nodes.fencing import FenceRequest, Fencing, fencing_succeeded
-from ha_report.cluster.time_tolerances import FENCING_PENDING, LONGEST_TOKEN, NEW_MEMBERSHIP, ONE_MOMENT
+from ha_report.cluster.time_tolerances import FENCING_PENDING, LONGEST_TOKEN, NEW_MEMBERSHIP, ONE_MOMENT, ROUNDING
 from ha_report.history.away_periods import AwayPeriods
 from ha_report.history.model import Membership
 from ha_report.history.time_bounds import is_later, is_same_or_later
@@ -30,6 +30,6 @@ def exited_on_late_fencing_notice(
     if is_clean_exit and first.state == Membership.FENCED:
         # Only the node that asked logs the request.
         return is_later(run.before.begin_us, request.time_us if request else time_us - FENCING_PENDING)
-    has_just_joined = is_same_or_later(run.before.begin_us, time_us - ONE_MOMENT)
-    results = logged_about(data, node, time_us - ONE_MOMENT, time_us, "fencing-result")
+    has_just_joined = is_same_or_later(run.before.begin_us, time_us - FENCING_PENDING)
+    results = logged_about(data, node, time_us - ONE_MOMENT, time_us + ROUNDING, "fencing-result")
     return has_just_joined and first.state == Membership.SHUT_DOWN and any(map(fencing_succeeded, results))

@@ -51,14 +51,20 @@ def result_observations(data: ClusterData, times: LogTimes) -> list[Observation]
     node_results = [event for event in distinct_events(events_of(data, "operation-result")) if _is_result(event)]
     logged = _LoggedResults(node_results)
     confirmed = [event for event in _results_from_dc_log(data) if _fills_gap(event, times, logged)]
+    failures = (failed for failed in data.failed_operations if _adds_information(failed, logged))
+    recorded = [_observation_of_record(data, failed) for failed in failures]
+    stops = {(event.base_resource, event.node, event.time_us) for event in confirmed if event.operation == "stop"}
+
+    def led_to_stop(failure: Observation) -> bool:
+        """Say whether the DC answered a failed monitor with a stop, for which a log in whole seconds has the same time."""
+        is_dated_monitor = failure.operation == "monitor" and failure.time_us is not None
+        return is_dated_monitor and (failure.resource, failure.node, failure.time_us) in stops
+
     return [
+        *filter(led_to_stop, recorded),
         *(_observation_of_event(event, *times.time_of(event)) for event in (*node_results, *confirmed)),
         *(_observation_of_unit_end(times, *ended) for ended in unit_exits_found_by_monitors(data, node_results)),
-        *(
-            _observation_of_record(data, failed)
-            for failed in data.failed_operations
-            if _adds_information(failed, logged)
-        ),
+        *(failure for failure in recorded if not led_to_stop(failure)),
     ]
 
 

@@ -13,19 +13,23 @@ from ha_report.cluster.event_lookups import (
     events_about,
     events_of,
     failed_by_resource,
+    logged_about,
+    logged_by,
     results_of,
 )
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.cluster.operations.haresources import is_from_haresources_script
 from ha_report.cluster.time_order import follows_within, known_times, untimed_first
-from ha_report.cluster.time_tolerances import ONE_AGENT_RUN
+from ha_report.cluster.time_tolerances import EARLIEST_JOIN, ONE_AGENT_RUN, ONE_MOMENT
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import SECOND, utc
 
 UNKNOWN_OPERATION = ""  # the agent's line does not name its operation
 _RESULT_KINDS = ("operation-result", "operation-ended", "operation-failed", "action-failed")
 _FAILURE_SIGNS = ("agent-error", "agent-output", "agent-exited", "agent-timeout", "fail-count")
 _CONTROLLER_KINDS = (*_RESULT_KINDS, "action-requested", "action-planned")
+_NEW_TIME = lazy_compile(r" -> ([1-9]\d{9})\b")
 
 
 def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
@@ -46,7 +50,7 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
             or any(map(_raises_fail_count, run))
             or _is_recovered_monitor(data, run)
         ):
-            yield _operation_from_lines(run)
+            yield _operation_from_lines(data, run)
 
 
 def has_result(data: ClusterData, operation: FailedOperation) -> bool:
@@ -143,7 +147,25 @@ def _resource_and_node(run: list[Event]) -> tuple[str, str | None]:
     return run[0].base_resource, run[0].node or run[0].writer
 
 
-def _operation_from_lines(run: list[Event]) -> FailedOperation:
+def is_replayed_count(data: ClusterData, line: Event) -> bool:
+    """Say whether a fail count may be old: a node that joins logs those of its peers as if they were new."""
+    if line.kind != "fail-count" or line.time_us is None or line.writer in (None, line.node):
+        return False
+    return bool(logged_by(data, line.writer, line.time_us - EARLIEST_JOIN, line.time_us, "stack-started"))
+
+
+def _failed_us(data: ClusterData, line: Event) -> int | None:
+    """Return the time of the failure that a line reports.  That of a replayed count is the value of last-failure."""
+    if line.time_us is None or not is_replayed_count(data, line):
+        return line.time_us
+    for event in logged_about(data, line.node, line.time_us - ONE_MOMENT, line.time_us + ONE_MOMENT, "last-failure"):
+        is_same = (event.resource, event.operation) == (line.resource, line.operation)
+        if is_same and (value := _NEW_TIME.search(event.text)):
+            return min(int(value[1]) * SECOND, line.time_us)
+    return None
+
+
+def _operation_from_lines(data: ClusterData, run: list[Event]) -> FailedOperation:
     first = run[0]
     return FailedOperation(
         resource=first.resource or "",
@@ -156,6 +178,6 @@ def _operation_from_lines(run: list[Event]) -> FailedOperation:
         rc_text=None,
         status=TIMED_OUT if any(event.kind == "agent-timeout" for event in run) else None,
         exit_reason=next((event.reason for event in reversed(run) if event.reason), None),
-        time=utc(first.time_us),
+        time=utc(_failed_us(data, first)),
         sources=tuple(Source(event.file, event.line) for event in run),
     )

@@ -2,16 +2,18 @@
 
 import pytest
 
-from tests.lab.truth.forms import Form
+from tests.lab.truth.forms import Form, unpack
+from tests.lab.truth.judge import judge
 from tests.lab.truth.plan import FIRST_HISTORY, HISTORY, STORIES
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.store import STORED
-from tests.lab.truth.trial import verdicts_on, verdicts_on_accounts
+from tests.lab.truth.trial import told_of, verdicts_on, verdicts_on_accounts
 from tests.support.long_cases import first_is_quick
 
 pytestmark = [pytest.mark.cases, pytest.mark.bulk]
 
 RUNS = sorted(STORED.iterdir(), key=lambda run: int(run.name))
+HISTORIES = [run for run in RUNS if int(run.name) >= FIRST_HISTORY]
 
 
 def test_the_runs_cover_all_that_a_seed_draws():
@@ -30,7 +32,16 @@ def test_no_fact_is_false_or_missing(run, form):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("run", [run for run in RUNS if int(run.name) >= FIRST_HISTORY], ids=lambda run: run.name)
+@pytest.mark.parametrize("run", HISTORIES, ids=lambda run: run.name)
+def test_no_fact_is_false_in_the_folder_of_any_node(run, tmp_path):
+    folders = sorted(unpack(run, Form.WHOLE, tmp_path).glob("node*"))
+    verdicts = [(node.name, verdict) for node in folders for verdict in judge(told_of(node)[0], Recording(run))]
+    assert verdicts
+    assert [f"{node}: {verdict}" for node, verdict in verdicts if verdict.is_failure] == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("run", HISTORIES, ids=lambda run: run.name)
 def test_the_accounts_tell_what_was_done_in_every_form(run):
     verdicts = list(verdicts_on_accounts(run))
     assert {form for form, _ in verdicts} >= {"whole", "logs", "syslog", "seconds", "skewed", "rotated", "node01"}
