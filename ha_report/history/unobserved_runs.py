@@ -22,7 +22,7 @@ from ha_report.cluster.event_lookups import (
     timed_between,
     written_by,
 )
-from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_tolerances import COLLECTION_DURATION, NEW_MEMBERSHIP, ONE_GATHERING, ROUND_TRIP, ROUNDING
 from ha_report.history.absences import absence_at, absences_of, is_view_of_minority
@@ -210,11 +210,29 @@ def _busy_times(data: ClusterData, resource: str) -> TimeIndex[SpanUs]:
     spans: list[SpanUs] = []
     for result in results_of(data, resource):
         if result.operation in ("start", "promote") and result.writer and (time_us := result.time_us):
+            undone = _undone_starts(data, result.writer)
+            _, undone_us = undone[bisect_right(undone, time_us, key=itemgetter(0)) - 1]
             spans += (
-                (first_us, time_us)
+                (min(max(first_us, undone_us + ROUND_TRIP), time_us), time_us)
                 for first_us, _ in _operation_spans(data, result.writer).overlapping(time_us, time_us)
             )
     return TimeIndex(spans, lambda span: span)
+
+
+@per_cluster
+def _undone_starts(data: ClusterData, node: str) -> list[tuple[int, int]]:
+    """Return the time of each stop on a node, with that of the latest successful start that had been undone by then.
+
+    One recovery does not stop what it has started, so the cluster has placed its resources anew in between.
+    """
+    started: dict[str, int] = {}
+    undone = [(START_OF_TIME, START_OF_TIME)]
+    for event in timed_between(written_by(data, node, _OPERATION_KINDS), START_OF_TIME, END_OF_TIME - 1):
+        if event.operation == "start" and event.rc == OcfRc.OK:
+            started[event.base_resource] = event.time_us
+        elif event.operation == "stop" and event.base_resource in started:
+            undone.append((event.time_us, max(undone[-1][1], started.pop(event.base_resource))))
+    return undone
 
 
 @per_cluster
