@@ -5,7 +5,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_by
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_about, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.boots import boots_by_node
@@ -25,6 +25,7 @@ from ha_report.cluster.time_tolerances import (
     LONGEST_TOKEN,
     LOSS_REPORTED,
     MEMBERSHIP_COMPLETE,
+    NEW_MEMBERSHIP,
     ONE_MOMENT,
     ROUNDING,
 )
@@ -363,13 +364,23 @@ def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds
     if after is None:
         return None if last.state != Membership.UNKNOWN else Bounds(away_us, None)
     if after.begin_us is None or not after.is_exact or last.state == Membership.UNKNOWN:
-        return within(away_us, after.begin_us)
+        return within(away_us, _prompt_return_us(data, last, after) or after.begin_us)
     joins = join_times(data, absence.node)
     index = 0 if absence.noticed_us is None else bisect_right(joins, absence.noticed_us + ROUNDING)
     back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[index : index + 1]), None)
     if back_us is None or abs(back_us - after.begin_us) > LOSS_REPORTED:
         return at(after.begin_us)
     return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it may elect itself first
+
+
+def _prompt_return_us(data: ClusterData, last: NodePeriod, after: NodePeriod) -> int | None:
+    """Return when a node joined right after the result of its fencing, if it then stayed until a status shows it."""
+    if last.state != Membership.FENCED or last.begin_us is None or after.begin_us is None:
+        return None
+    states = logged_about(data, last.node, last.begin_us + 1, after.begin_us, "node-state")
+    if states and states[-1].value == "member" and states[-1].time_us - last.begin_us <= NEW_MEMBERSHIP:
+        return states[-1].time_us
+    return None
 
 
 @per_cluster
