@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.installers.morning_demo import MORNING_DEMO, check_morning
 from tests.support.paths import ROOT
 
 pytestmark = [pytest.mark.installers, pytest.mark.long]
@@ -54,12 +55,13 @@ def clean(tmp_path):
 
 
 def check_program(program, folder, environment):
-    """Let the program report on its sample, and on the same files given by the user."""
-    run(*program, "demo", cwd=folder, environment=environment)
-    run(*program, "analyze", ROOT / "ha_report/demo/nic", "-o", "given", cwd=folder, environment=environment)
+    """Let the program report on a sample, and on the same files given by the user."""
+    run(*program, *MORNING_DEMO, cwd=folder, environment=environment)
+    check_morning(folder / "ha-report-demo")
+    run(*program, "analyze", ROOT / "ha_report/demo/morning", "-o", "given", cwd=folder, environment=environment)
     sample, given = ((folder / name / "events.csv").read_text() for name in ("ha-report-demo", "given"))
     assert sample == given
-    assert "r_ip" in sample
+    assert "shop" in sample
     assert "lsblk" in run(*program, "rules", "filesystem-no-device", cwd=folder, environment=environment)
     assert "near_misses" in run(*program, "rules", "--schema", cwd=folder, environment=environment)
     assert ".post" in run(*program, "--version", cwd=folder, environment=environment)
@@ -93,7 +95,7 @@ def test_the_wheel_installs_from_the_wheelhouse_without_a_registry(products, cle
     check_program([tmp_path / "venv/bin/ha-report"], tmp_path, clean)
 
 
-def test_pipx_installs_from_the_address_of_a_repository(repository, clean, tmp_path):
+def test_pipx_installs_from_a_git_url_and_runs_the_morning_demo(repository, clean, tmp_path):
     places = {"PIPX_HOME": str(tmp_path / "pipx"), "PIPX_BIN_DIR": str(tmp_path / "bin")}
     address = f"git+{repository.as_uri()}"
     run(sys.executable, "-m", "pipx", "install", "--python", PYTHON / "python3", address,

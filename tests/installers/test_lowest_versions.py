@@ -65,6 +65,8 @@ def lowest(sources, tmp_path_factory):
     ("command", "printed"),
     [
         ("demo sample", "1 failed operation"),
+        ("show bundles/morning", "shop"),
+        ("show bundles/timeout", "archive-books"),
         ("analyze bundles/heartbeat -o report --lang ja", "report"),
         ("show bundles/nic", "r_ip"),
         ("why bundles/nic r_ip", "node02"),

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from installers.portable.tarball import build_tarball
+from tests.installers.morning_demo import MORNING_DEMO, check_morning
 
 pytestmark = [pytest.mark.installers, pytest.mark.long]
 
@@ -65,6 +66,11 @@ def test_the_report_is_that_of_the_checkout(root, archive_and_report):
     Path(shutil.copy2(archive, root / "tmp")).chmod(0o644)
     run_in(root, "ha-report", "analyze", archive.name, "--force", "--output=report")
     assert json.loads((root / "tmp/report/report.json").read_text()) == expected
+
+
+def test_it_runs_the_morning_demo(root):
+    run_in(root, "ha-report", *MORNING_DEMO, "morning")
+    check_morning(root / "tmp/morning")
 
 
 def test_pandas_and_the_fast_packages_load_with_glibc_2_28(root):

@@ -13,6 +13,7 @@ from ha_report import demo
 from tests.browser import axe, driver
 from tests.browser.pages import found, media, resized, screen
 from tests.installers.drop_page import DropPage
+from tests.installers.morning_demo import morning_of_checkout, without_version
 
 pytestmark = [pytest.mark.installers, pytest.mark.long, pytest.mark.browser]
 
@@ -68,6 +69,11 @@ def test_the_report_is_that_of_the_checkout(page, archive_and_report):
     page.drop(archive)
     assert not page["message"].is_displayed(), page["message"].text
     assert report_of(page) == expected
+
+
+def test_it_gives_the_report_of_the_morning_demo(page):
+    page.drop(demo.path("morning"))
+    assert without_version(report_of(page)) == morning_of_checkout()
 
 
 def test_a_folder_can_be_dropped_or_chosen(page, archives):

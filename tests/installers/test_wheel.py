@@ -7,6 +7,7 @@ import zipfile
 
 import pytest
 
+from tests.installers.morning_demo import MORNING_DEMO, check_morning
 from tests.support.paths import ROOT
 
 pytestmark = [pytest.mark.installers, pytest.mark.long]
@@ -54,9 +55,9 @@ def test_the_licence_and_the_command_come_along(installed):
     assert "ha-report = ha_report.__main__:main" in (about / "entry_points.txt").read_text()
 
 
-def test_the_installed_program_reports_on_its_sample(installed, tmp_path):
+def test_the_installed_program_runs_the_morning_demo(installed, tmp_path):
     """Far from the checkout, nothing but what the wheel brought can be found."""
-    command = [sys.executable, "-P" if sys.version_info >= (3, 11) else "-B", "-m", "ha_report", "demo"]
+    command = [sys.executable, "-P" if sys.version_info >= (3, 11) else "-B", "-m", "ha_report", *MORNING_DEMO]
     environment = os.environ | {"PYTHONPATH": str(installed)}
     done = subprocess.run(command, cwd=tmp_path, env=environment, check=False, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
@@ -65,4 +66,4 @@ def test_the_installed_program_reports_on_its_sample(installed, tmp_path):
         [sys.executable, "-c", where], cwd=tmp_path, env=environment, check=True, capture_output=True, text=True
     )
     assert all(path.startswith(str(installed)) for path in imported.stdout.split())
-    assert (tmp_path / "ha-report-demo/index.html").stat().st_size > 10_000
+    check_morning(tmp_path / "ha-report-demo")
