@@ -1,6 +1,8 @@
 """Fewer or coarser files make the list of incidents less sure, but never make it say something else."""
 
 from datetime import timezone
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 
@@ -27,9 +29,9 @@ def faults_of_forms(whole, bundle, scratch):
 
 @pytest.mark.long
 @sampled_cases(BUNDLES)
-def test_no_form_of_a_bundle_contradicts_the_whole(case, tmp_path):
-    with case.copy() as folder:
+def test_no_form_of_a_bundle_contradicts_the_whole(case):
+    with case.copy() as folder, TemporaryDirectory() as scratch:  # tmp_path would keep all forms of every bundle
         unpack_archives(folder)
         [bundle] = (folder / "bundle").iterdir()
-        faults = dict(faults_of_forms(listing_of(case.data), bundle, tmp_path))
+        faults = dict(faults_of_forms(listing_of(case.data), bundle, Path(scratch)))
     assert faults.keys() == {(form, fault) for name, form, fault in KNOWN if name == case.name}, faults
