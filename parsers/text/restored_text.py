@@ -116,7 +116,7 @@ def _skip_leading_nuls(path: Path) -> tuple[int, bytes]:
     return nuls, b""
 
 
-@lru_cache(maxsize=64)  # the nodes of a cluster have many files alike
+@lru_cache(maxsize=256)  # the nodes of a cluster have many files alike; it holds at most 16 MB
 def forms_of(head: bytes, encoding: str | None, size: int) -> Sequence[Form | Export]:
     """Return the forms of a text that begins with `head`, in the order in which they are undone."""
     errors = "replace" if encoding else "surrogateescape"
