@@ -70,13 +70,14 @@ def notes_on_time(entry: IncidentEntry) -> list[tuple[str, str]]:
 def _state(report: Report, entry: IncidentEntry) -> str:
     wrong_now = {fact for line in report.state_lines if line.kind == "bad" for fact in line.facts}
     current = [link for link in entry.account if not wrong_now.isdisjoint(link.statement.facts)]
-    if entry.end_us and not entry.lasts:
-        is_open = entry.downtimes[0][1].latest_us is None
+    lasting = [link for link in entry.account if link.holds and link.is_outage]
+    is_open = entry.downtimes[0][1].latest_us is None
+    # An incident lasts while a node awaits its fencing, although the service may be back.
+    if (entry.end_us and not entry.lasts) or not (is_open or lasting or report.state.outages):
         if is_open and any(link.holds and link.role is LinkRole.OBSTACLE for link in entry.account):
             return "unknown"
         recurs = report.state.flapping and any(link.kind is FactKind.FAILED for link in current)
         return "recurs" if recurs else "over"
-    lasting = [link for link in entry.account if link.holds and link.is_outage]
     seen = [link for link in lasting if link.kind is not FactKind.UNSEEN]
     is_down = seen and (seen == lasting or any(link in current for link in seen))
     return "down" if entry.so_far and is_down else "unknown"

@@ -4,6 +4,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.claim_subjects import affected_nodes, affected_resources
 from ha_report.diagnosis.impact.corrected_parameters import is_needless_change, without_needless_changes
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state import impaired_resources
@@ -20,8 +22,15 @@ def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
     end_us = finding.claim.over_us
     if end_us is None:
         return finding._replace(remedy=without_needless_changes(data, finding))
-    outcome = Phrase("over by {time}", time=format_time(end_us))
+    outcome = Phrase("over by {time}", time=format_time(_in_service_us(data, finding, end_us)))
     return finding._replace(outcome=outcome, remedy=_harmless_steps(data, finding))
+
+
+def _in_service_us(data: ClusterData, finding: Finding, started_us: int) -> int:
+    """Return by when a restarted resource served clients again, which may have taken a promotion."""
+    waits = facts_during(data, (started_us, started_us), FactKind.NOT_PROMOTED)
+    ends = (fact.end.latest_us for fact in waits if fact.end and fact.resource == finding.resource)
+    return max([started_us, *filter(None, ends)])
 
 
 def _harmless_steps(data: ClusterData, finding: Finding) -> tuple[str, ...]:

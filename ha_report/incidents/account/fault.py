@@ -4,9 +4,10 @@ from collections.abc import Sequence
 from itertools import islice, takewhile
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
-from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, SETTLED
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ROUNDING, SETTLED
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset
+from ha_report.history.time_bounds import is_later
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Depth, Finding, Topic
@@ -36,7 +37,15 @@ def onset_of(incident: Incident) -> list[Fact]:
     if is_fencing(first):  # its reason is in no file, so the fencing is the fault, whatever its result
         return [first, *takewhile(lambda fact: _continues_fencing(first, fact), later)]
     soon = takewhile(lambda fact: order_of(fact) <= order_of(first) + SETTLED, later)
-    return [first, *(fact for fact in soon if _is_sign_of(first, fact))]
+    signs = [first, *(fact for fact in soon if _is_sign_of(first, fact))]
+    loss = next((fact for fact in signs if fact.kind is FactKind.ABSENT), None)
+    return [fact for fact in signs if not (loss and _is_further_loss(loss, fact))]
+
+
+def _is_further_loss(loss: Fact, fact: Fact) -> bool:
+    """Say whether another node went down when the first was surely gone."""
+    is_other = fact.kind is FactKind.ABSENT and fact.node != loss.node
+    return is_other and is_later(fact.begin.earliest_us, order_of(loss) + ROUNDING)
 
 
 def _continues_fencing(first: Fact, fact: Fact) -> bool:

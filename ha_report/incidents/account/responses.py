@@ -108,7 +108,7 @@ def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, m
     is_direct = sum(fact.resource == arrival.resource for fact in outage.facts) == 1
     if service and is_direct and _all_came_up_on(data, outage, service.resources, arrival.node):
         ends_us = {fact.resource: fact.span[1] for fact in outage.facts}
-        names = sorted(service.resources, key=lambda name: ends_us[name])
+        names = sorted(dict.fromkeys([*names, *service.resources]), key=lambda name: ends_us[name])
     if service is None or len(names) == 1 or outage.service in names or set(names) != set(service.resources):
         return parts
     if len(names) > _MAX_NAMED_PARTS:

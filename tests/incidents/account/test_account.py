@@ -6,6 +6,7 @@ from click.testing import CliRunner
 
 from ha_report import demo
 from ha_report.commands.main import main
+from reports.html.account_picture import picture_of
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import report_of
 from tests.support.paths import ROOT
@@ -97,3 +98,15 @@ def test_totals_say_why_they_exceed_their_rows():
 
 def test_the_sum_of_several_interruptions_is_not_the_age_of_the_last():
     assert "in all, and is still down" in render(report_of(LIVE / "starts-then-dies/in"))
+
+
+def test_the_loss_of_a_second_node_is_a_link_of_its_own():
+    incident = last_incident("fence-map-swapped")
+    assert incident["title"].startswith("node03 was lost")
+    assert roles_and_kinds(incident)[:2] == [("fault", "absent")] * 2
+
+
+def test_the_picture_ends_as_the_service_does():
+    back, down = (report_of(LIVE / case / "in") for case in ("fence-map-swapped", "health-red"))
+    assert picture_of(back, back.told_incident, back.verdict).bar.state == "over"
+    assert picture_of(down, down.told_incident, down.verdict).boxes[-1].link.is_outage
