@@ -115,6 +115,8 @@ case ${real##*/} in
 *) exit 1 ;;
 esac
 for other; do case $real in "$other" | "$other"[.-]*) exit 1 ;; esac; done
+# The query logs of MySQL can have any name, such as HOST.log.  One that was truncated has lost its heading.
+if head -c 4096 /proc/self/fd/0 | grep -aEq "Id +Command[[:space:]]+Argument|[0-9] (Query|Execute)[[:cntrl:]]|^# Query_time: "; then exit 1; fi
 if [ -n "$rotated" ]; then
     lines=$({
         echo
@@ -158,7 +160,7 @@ logs_of_replicas() (
         set -- $(for folder in "$path" "$path/log" "$path/pg_log"; do
             if is_remote "$folder" || [ ! -d "$folder" ]; then continue; fi
             # Beside MySQL's data, *.log holds transactions or queries.
-            case $folder in /var/log) ;; *log*) list_folder "$folder" '*.log *.err' '' ;; *) list_folder "$folder" '*.err' '' ;; esac
+            case $folder in /var/log) ;; *[/_-]log | *[/_-]logs | */log/* | */logs/*) list_folder "$folder" '*.log *.err' '' ;; *) list_folder "$folder" '*.err' '' ;; esac
         done </dev/null | without_request_logs | tail -n 1000)
         [ $# = 0 ] || ls -dt -- "$@" | head -n 2
     done

@@ -136,3 +136,17 @@ def test_a_replica_s_logs_are_gathered_without_a_failure_but_only_those_of_its_a
     paths = node.root / "srv/db", node.root / "srv/db/tc.log", node.write("srv/of-root.log", "hidden")
     node.write("work/needs.txt", "account\tr\tnobody\n" + "".join(f"names\tr\t{path} -\n" for path in paths))
     assert node.sh("configured_logs /dev/null; true").split()[1::3] == found
+
+
+@pytest.mark.parametrize(
+    ("text", "is_gathered"),
+    [
+        ("Time\t\t    Id Command\tArgument\n", False),
+        ("\t\t    12 Query\tSELECT 1\n", False),
+        ("# Query_time: 3.1\n", False),
+        ("[ERROR] 12 Query was interrupted\n", True),
+    ],
+)
+def test_a_query_log_is_left_out_whatever_its_name(node, text, is_gathered):
+    log = node.write("var/log/db/node01.log", text)
+    assert ("node01.log" in node.sh(f"logs_of_other_nodes {log}; true")) == is_gathered
