@@ -23,7 +23,7 @@ from ha_report.evidence.activities import Activity, activities_before
 from ha_report.evidence.clues import passage_clues, unusual_clues
 from ha_report.evidence.differs import differences_for, differing_lines_by_path
 from ha_report.evidence.done import done_before, is_activity, since_last_start
-from ha_report.evidence.peers import peer_clues
+from ha_report.evidence.peers import with_peer_clues
 from ha_report.evidence.said import said_in, since_known_well, undated_log_ends
 from ha_report.evidence.unusual import messages_before, unusual_among
 from ha_report.evidence.used_things import UsedThings, used_things
@@ -148,7 +148,7 @@ class LazyEvidence:
         evidence = TroubleEvidence(
             time=instant(trouble.time_us),
             has_logs=any(_covers(entry, trouble.time_us) for entry in data.inputs),
-            said=said + peer_clues(data, trouble, len(said)),
+            said=with_peer_clues(data, trouble, said),
             unusual=unusual_clues(
                 unusual_among(data, trouble, period, used, others), names_nodes=trouble.kind is TroubleKind.SPLIT
             ),

@@ -2,6 +2,7 @@
 
 import pytest
 
+from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
 from tests.copies.replicated_clusters import STARTS, cluster, data_status, output
 from tests.support.timed_logs import CONTROLLER, line, logs, started
@@ -64,3 +65,58 @@ def test_a_promotion_without_a_result_has_the_server_s_reason(tmp_path):
     files["node01/service_logs.txt"] = own_log("/var/log/postgresql/db.log", error, [1701])
     text = output(tmp_path, files, "show")
     assert "not finished on node01: a standby must not have lower limits than its primary (max_connections)" in text
+
+
+def report_on_gap(tmp_path, standby, primary=()):
+    log = [*STARTS, data_status(30, "DISCONNECT", "STREAMING|SYNC"), data_status(900, "STREAMING|SYNC", "DISCONNECT")]
+    log.append(line(1750, f"{CONTROLLER} State transition S_TRANSITION_ENGINE -> S_IDLE"))
+    files = cluster("pgsql", attributes={"db-data-status": "LATEST DISCONNECT"}, log=log, parameters="repuser=copier")
+    for node, messages in (("node01", primary), ("node02", standby)):
+        lines = [own_log("", text, [second])[1] for second, text in messages]
+        files[f"{node}/service_logs.txt"] = ["==> /var/log/postgresql/db.log", *lines]
+    return output(tmp_path, files, "show", "--all")
+
+
+@pytest.mark.parametrize(("account", "is_cause"), [("copier", True), ("backup", False)])
+def test_only_the_standby_s_own_account_explains_its_gap(tmp_path, account, is_cause):
+    error = f'DETAIL:  User "{account}" has an expired password. Connection matched line 7: "host replication all"'
+    assert ("has expired on node01" in report_on_gap(tmp_path, [], [(1740, error)])) == is_cause
+
+
+def test_the_steps_cure_the_latest_reason_of_a_gap(tmp_path):
+    refusal = "FATAL:  could not connect to the primary server: "
+    earlier, latest = "fe_sendauth: no password supplied", "FATAL:  permission denied to start WAL sender"
+    text = report_on_gap(tmp_path, [(901, refusal + earlier), (1740, refusal + latest)])
+    assert "lacks the REPLICATION attribute" in text
+    assert ".pgpass" not in text
+
+
+def test_a_peer_that_misses_a_server_does_not_hide_its_shutdown(tmp_path):
+    failure = line(900, f"{CONTROLLER} Result of monitor operation for shop on node01: not running")
+    log = "/var/log/postgresql/db.log"
+    files = {
+        "node01/cib.xml": [CIB.format("pgsql")],
+        "node01/syslog": [*started(0), failure],
+        "node02/syslog": started(100, "node02"),
+        "node01/service_logs.txt": own_log(log, "LOG:  received fast shutdown request", [897]),
+        "node02/service_logs.txt": own_log(log, "FATAL:  could not receive data: Connection reset by peer", [898]),
+    }
+    with logs(tmp_path, files) as data:
+        [finding] = [each for each in with_evidence(data, findings_of(data)) if each.observed]
+    request, complaint = finding.observed.said
+    assert "shutdown request" in request.text
+    assert (request.is_minor, complaint.is_minor) == (False, True)
+
+
+@pytest.mark.parametrize(("account", "borrows_root"), [("check", True), ("root", False)])
+def test_no_pasted_step_sets_a_made_up_password(tmp_path, account, borrows_root):
+    errors = (
+        "You must SET PASSWORD before executing this statement",
+        f"Unable to retrieve wsrep_cluster_status, verify check_user '{account}' has permissions to view status",
+    )
+    failure = line(900, f"{CONTROLLER} Result of monitor operation for shop on node01: error")
+    log = [*started(0), *(line(900, f"galera(shop)[77]: ERROR: {error}") for error in errors), failure]
+    text = output(tmp_path, {"node01/cib.xml": [CIB.format("galera")], "node01/syslog": log}, "show", "--all")
+    assert "IDENTIFIED BY SECRET'" in text
+    assert "Replace SECRET with the password" in text
+    assert ("MYSQL_USERNAME=root" in text) == borrows_root

@@ -70,7 +70,8 @@ def alter_galera_account(data: ClusterData, resource: str, account: str, file: s
     is_down = not promoted_nodes(data, resource)
     has_parameter = bool((parameters_of(data, resource) or {}).get("check_user"))
     everywhere = Phrase("each node")
-    if is_down:
+    borrows_root = is_down and account != "root"
+    if borrows_root:
         yield Phrase(
             "The account can be changed only in a running server. If root logs in by its socket, as is MariaDB's"
             " default, let the agent use root for now, and clear the failures:"
@@ -80,10 +81,16 @@ def alter_galera_account(data: ClusterData, resource: str, account: str, file: s
         else:
             yield databases.GALERA_CHECK_AS_ROOT.fill(check_file=file).on(everywhere)
         yield cleanup(data, resource, None)
-    yield Phrase("As soon as a node is promoted, change the account there:")
+    elif is_down:
+        yield Phrase("Set check_user and check_passwd to an account that can log in, and clear the failures:")
+        yield cleanup(data, resource, None)
+    step = Phrase("As soon as a node is promoted, change the account there:")
+    if "SECRET" in option:
+        step = Phrase.joined([Phrase("Replace SECRET with the password that the agent uses, in double quotes."), step])
+    yield step
     name = account.replace("`", "``")
     yield databases.CHANGE_MYSQL.fill(statement=f"ALTER USER `{name}`@localhost {option}").on(Phrase("a promoted node"))
-    if is_down:
+    if borrows_root:
         yield Phrase("Let the agent use {account} again:", account=account)
         if has_parameter:
             yield databases.GALERA_CHECK_USER.fill(resource=resource, account=account)

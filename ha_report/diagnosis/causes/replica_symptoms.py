@@ -7,6 +7,8 @@ title says where the message was logged, by the placeholder `logged_on`.
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.time_tolerances import TROUBLE_ONSET
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom, applicable_symptoms, searchable_text, values_in
 from ha_report.evidence.said import first_of_each_shape, in_own_logs, is_usual
 from ha_report.knowledge.confidence import CERTAIN
@@ -34,9 +36,12 @@ def replica_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
 
 
 def _periods(data: ClusterData, trouble: Trouble) -> Iterator[TimeRange]:
-    """Yield where to look.  A replica that is still out of sync keeps trying, and may give its reason only later."""
+    """Yield where to look.  A replica that is still out of sync keeps trying, and its latest reason is the one to cure."""
     if trouble.kind is TroubleKind.REPLICATION and trouble.lasts and trouble.time_us:
-        yield TimeRange(trouble.time_us, end_of_logs(data))
+        end_us = end_of_logs(data)
+        if end_us - TROUBLE_ONSET > trouble.time_us:
+            yield TimeRange(end_us - TROUBLE_ONSET, end_us)
+        yield TimeRange(trouble.time_us, end_us)
     if trouble.period:
         yield trouble.period
 
@@ -55,6 +60,8 @@ def stated_symptom(data: ClusterData, trouble: Trouble, messages: Sequence[LogMe
             if match is None or (message.node not in (trouble.node, None) and _WRITER not in symptom.title_names):
                 continue
             groups = {**values_in(match), _WRITER: message.node or ""}
+            if _is_of_another_client(data, trouble, message, groups.get("account"), messages):
+                continue
             if symptom.confidence_with(groups) == CERTAIN and not is_usual(data, trouble, message):
                 found.append(
                     FoundSymptom(symptom, groups, agent_known=True, message=text, is_from_service=True, logged=message)
@@ -62,3 +69,13 @@ def stated_symptom(data: ClusterData, trouble: Trouble, messages: Sequence[LogMe
         if found:
             return max(found, key=lambda each: len(each.groups))  # a line of details names more than its heading
     return None
+
+
+def _is_of_another_client(
+    data: ClusterData, trouble: Trouble, message: LogMessage, account: str | None, messages: Sequence[LogMessage]
+) -> bool:
+    """Say whether a peer refuses an account that the replica is not known to use, such as that of a backup."""
+    if not account or not trouble.resource or message.node in (trouble.node, None):
+        return False
+    is_configured = (parameters_of(data, trouble.resource) or {}).get("repuser") == account
+    return not is_configured and not any(f'"{account}"' in own.text for own in messages if own.node == trouble.node)

@@ -21,16 +21,12 @@ from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import LIKELY
-from ha_report.logs.lines.message_form import LogLevel
+from ha_report.logs.lines.message_form import LogLevel, is_shutdown_request
 from ha_report.results.finding import Basis
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from ha_report.troubles.model import Trouble
 
-_SHUTDOWN_REQUEST = lazy_compile(
-    r"(?i)\b(?:received|caught|got)\b.{0,30}(?:\bSIG(?:TERM|INT|QUIT|WINCH)\b|\bsignal 15\b|shutdown request)|\bsignal 15\b.{0,20}received"
-    r"|requested shutdown|shutdown requested|normal shutdown|shutting down gracefully"
-)
 _PROCESS_ENDED = lazy_compile(
     r"process exited, code=(?:exited,? status=([1-9]\d*)|killed, status=\d+/(KILL|TERM|HUP|INT|USR\d))"
 )
@@ -120,7 +116,7 @@ def shutdown_request_line(data: ClusterData, trouble: Trouble) -> ProgramMessage
         (
             line
             for time_us, line in with_times(service_lines)
-            if time_us + SECOND <= trouble.time_us and _SHUTDOWN_REQUEST.search(line.words)
+            if time_us + SECOND <= trouble.time_us and is_shutdown_request(line.words)
         ),
         None,
     )

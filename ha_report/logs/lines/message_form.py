@@ -64,6 +64,10 @@ _COMPLAINT = lazy_compile(
     r"|(?<!\b0 )(?:error|exception)\b(?![:=] ?0\b)"
 )
 _SUCCESS = lazy_compile(r"(?i)\b(?:ready|listening on|started|done|successfully|resuming normal)\b")
+_SHUTDOWN_REQUEST = lazy_compile(
+    r"(?i)\b(?:received|caught|got)\b.{0,30}(?:\bSIG(?:TERM|INT|QUIT|WINCH)\b|\bsignal 15\b|shutdown request)|\bsignal 15\b.{0,20}received"
+    r"|requested shutdown|shutdown requested|normal shutdown|shutting down gracefully"
+)
 _SHUTDOWN_WORD = lazy_compile(r"(?i)shut|stop|exit")
 # What a service tells its clients while it starts or stops.
 _STARTING_OR_STOPPING = lazy_compile(
@@ -174,6 +178,11 @@ def clarity_at_level(message: str, level: LogLevel) -> Clarity:
 def is_complaint(message: str) -> bool:
     """Say whether the words of a message alone show that something is wrong."""
     return _COMPLAINT.search(message.lower()) is not None
+
+
+def is_shutdown_request(message: str) -> bool:
+    """Say whether a program reports that it was asked to shut down."""
+    return _SHUTDOWN_REQUEST.search(message) is not None
 
 
 def reports_success(message: str) -> bool:
