@@ -1,4 +1,4 @@
-"""What `ha-report list` prints: tables for a terminal, or "ha-report-list/1", described by docs/incidents.md."""
+"""What `ha-report list` prints: tables for a terminal, or "ha-report-list/1" (docs/reference/incidents.md)."""
 
 import json
 import math

@@ -1,4 +1,4 @@
-"""The first four laws of accounts (docs/incidents.md), on every stored case.  They need no labels."""
+"""The first four laws of accounts (docs/reference/incidents.md), on every stored case.  They need no labels."""
 
 import math
 from collections import Counter
