@@ -37,6 +37,8 @@ _UNITS = {
     "S": "seconds",
 }
 MONTHS = 12
+# Not calendar.month_abbr, which follows the locale.
+MONTH_NAMES = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
 
 def parse_time(text: str, now: datetime, zone: tzinfo) -> datetime:

@@ -10,10 +10,8 @@ import re
 from datetime import datetime, timedelta, timezone, tzinfo
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import microseconds
+from ha_report.times import MONTH_NAMES, microseconds
 from parsers.text.dates import offset_s
-
-MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
 
 # The weekday is not read, as it is often wrong where somebody changed the dates.
 CTIME = r"(?:\w{3},?\s+)?(?P<month>[A-Z][a-z]{2})\s+(?P<day>\d{1,2})\s+(?P<clock>\d{1,2}:\d\d:\d\d)(?:\s+(?P<zone>UTC|GMT|[A-Z]{3,5}))?\s+(?P<year>\d{4})"
@@ -54,7 +52,7 @@ def duration_ms(text: str | None) -> int | None:
 
 def _ctime(match: re.Match[str], zone: tzinfo) -> datetime:
     hour, minute, second = map(int, match["clock"].split(":"))
-    month = MONTHS.index(match["month"].lower()) + 1
+    month = MONTH_NAMES.index(match["month"]) + 1
     if match["zone"] in ("UTC", "GMT"):
         zone = timezone.utc
     return datetime(int(match["year"]), month, int(match["day"]), hour, minute, second, tzinfo=zone)

@@ -6,7 +6,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import SECOND, instant, named_zone
+from ha_report.times import MONTH_NAMES, SECOND, instant, named_zone
 from parsers.logs.line_headers import microseconds
 from parsers.logs.timestamps_and_year_rollover import LineTime
 from parsers.text.dates import MONTHS, offset_s
@@ -29,7 +29,6 @@ _FORMATS = tuple(
 _EPOCH = lazy_compile(r"(1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?")  # seconds, milli-, micro- or nanoseconds
 _MONTHS, _NOON = 12, 12
 _LEAP_YEAR = 2000  # of times without a year, as in parsers.logs.timestamps_and_year_rollover
-_ENGLISH_MONTHS = ("", "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 _AREAS = ("Europe", "Asia", "America", "Australia", "Africa", "Pacific")  # of the tz database
 
 _Parts = dict[str, str]  # the groups of a format; empty for a part that the timestamp lacks
@@ -110,7 +109,7 @@ def _build_written_time(
     if fraction:
         clock += f".{fraction}"
     if not year:
-        return WrittenTime(f"{_ENGLISH_MONTHS[month]} {day:2} {clock}", LineTime(time_us, absolute=False, dated=False))
+        return WrittenTime(f"{MONTH_NAMES[month - 1]} {day:2} {clock}", LineTime(time_us, absolute=False, dated=False))
     offset = (groups["zone"] or f"{naive.replace(tzinfo=zone):%z}"[:5]).replace("UTC", "Z").replace("GMT", "Z")
     if east_s := offset_s(offset):
         time_us -= east_s * SECOND

@@ -5,9 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Revision
-from ha_report.times import microseconds
-
-_MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+from ha_report.times import MONTH_NAMES, microseconds
 
 
 class SavedCib(NamedTuple):
@@ -56,7 +54,7 @@ def _written_us(data: ClusterData, revision: Revision) -> int | None:
         return None
     try:
         _, month, day, clock, year = revision.written.split()
-        written = datetime.fromisoformat(f"{year}-{_MONTHS.index(month) + 1:02}-{day:0>2}T{clock}")
+        written = datetime.fromisoformat(f"{year}-{MONTH_NAMES.index(month) + 1:02}-{day:0>2}T{clock}")
         return microseconds(written.replace(tzinfo=data.zone))
     except (ValueError, OverflowError):
         return None

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import SECOND, instant
+from ha_report.times import MONTH_NAMES, SECOND, instant
 from ha_report.troubles.model import Trouble
 
 DAY_S = 86400
@@ -14,7 +14,7 @@ _HEADER_LENGTH = 80  # characters
 _CLOCK = lazy_compile(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
 _EPOCH = lazy_compile(r"\[?(1\d{9})(?:\.\d+)?[\]: ]")
 _TIME_OF_DAY = lazy_compile(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
-_MONTHS = {name: number for number, name in enumerate("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(), 1)}
+_MONTHS = {name: number for number, name in enumerate(MONTH_NAMES, 1)}
 _DATE = lazy_compile(
     r"\d{4}[-/](?P<month>\d\d)[-/](?P<day>\d\d)|(?P<day_2>\d\d?)[- /](?P<name>[A-Z][a-z]{2})[- /]\d{4}|(?P<name_2>[A-Z][a-z]{2}) +(?P<day_3>\d\d?)\b"
 )

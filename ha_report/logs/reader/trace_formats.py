@@ -12,12 +12,11 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.vendor_traces import DB2, HANA, ORACLE, SAP
 from ha_report.logs.reader.message import text_and_level
 from ha_report.logs.reader.text_file import TextFile
-from ha_report.times import microseconds
+from ha_report.times import MONTH_NAMES, microseconds
 
 _HEAD_LENGTH = 200  # characters in which a line has its time
 _BLOCK_LINES = 512  # that are dated together
 _MAX_LINES_BELOW_TIME = 2048
-_MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec".split()
 
 _CLOCK = r"(?P<hour>\d\d)[:.](?P<minute>\d\d)[:.](?P<second>\d\d)(?:[:.,](?P<fraction>\d{1,6})\d*)?"
 _NUMERIC = rf"(?P<year>\d{{4}})[-/](?P<month>\d\d)[-/](?P<day>\d\d)[T -]{_CLOCK}"
@@ -118,7 +117,7 @@ def _moment_of(fields: dict[str, str], zone: tzinfo) -> datetime:
     month = fields["month"]
     return datetime(
         year=int(fields["year"]),
-        month=int(month) if month.isdigit() else _MONTHS.index(month.lower()) + 1,
+        month=int(month) if month.isdigit() else MONTH_NAMES.index(month.title()) + 1,
         day=int(fields["day"]),
         hour=int(fields["hour"]),
         minute=int(fields["minute"]),
