@@ -22,7 +22,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from ha_report.commands.main import main
 
 ROOT = Path(__file__).resolve().parent.parent
-PAGES = (*sorted(ROOT.glob("README*.md")), *sorted(ROOT.glob("docs/*.md")))
+PAGES = (*sorted(ROOT.glob("README*.md")), *sorted(ROOT.glob("docs/**/*.md")))
 EXAMPLE = re.compile(
     r"^```console\n\$ ((?:\.venv/bin/)?ha-report) ([^\n]*ha_report/demo/[^\n]*)\n.*?^```", re.MULTILINE | re.DOTALL
 )

@@ -22,7 +22,7 @@ OPTIONS = [
     if isinstance(option, click.Option)
 ]
 PAGES = [
-    *(ROOT / name for name in ("README.md", "README.ja.md", "CHANGELOG.md", "SECURITY.md")),
+    *(ROOT / name for name in ("README.md", "README.ja.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")),
     *(ROOT / name for name in ("tests/README.md", "tests/lab/README.md")),
     *sorted((ROOT / "docs").rglob("*.md")),
 ]
@@ -85,6 +85,15 @@ def test_the_examples_of_the_readme_work_one_after_the_other(tmp_path, monkeypat
     for example in examples:
         result = CliRunner().invoke(main, shlex.split(example, comments=True))
         assert result.exit_code == 0, example + result.output
+
+
+@pytest.mark.long
+def test_the_commands_of_the_manual_work_on_the_samples():
+    manual = "".join(page.read_text() for page in (ROOT / "docs").rglob("*.md"))
+    examples = re.findall(r"^    ha-report (.*ha_report/demo/.*)", manual, re.MULTILINE)
+    assert examples
+    for example in examples:
+        assert SAMPLES["output_of"](example), example
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
