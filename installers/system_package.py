@@ -91,6 +91,10 @@ AutoReqProv: no
 %install
 cp -a {tree}/. %{{buildroot}}
 
+# Users cannot write bytecode there.  On an upgrade, only this step follows the clean-up of the old package.
+%posttrans
+/usr/bin/python3 -I -m compileall -qq /usr/lib/ha-report || :
+
 %preun
 {forget}
 %files

@@ -6,6 +6,7 @@ import sys
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cache, lru_cache, partial
+from importlib.machinery import SourceFileLoader
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -14,6 +15,7 @@ from jinja2.bccache import Bucket
 from markupsafe import Markup, escape
 
 from ha_report import __version__
+from reports.html.compiled_templates import bare_environment, compiled_path
 from reports.html.markup import breakable, phrase, prose, unbroken
 from reports.text.control_characters import encodable, visible
 from reports.text.formatting import list_text
@@ -30,7 +32,7 @@ class Asset(NamedTuple):
 
 
 class TemplateCache(jinja2.FileSystemBytecodeCache):
-    """Caches compiled templates in __pycache__, since compiling takes longer than rendering.
+    """Loads the compiled templates of the wheel, and caches others in __pycache__: compiling is slower than rendering.
 
     Jinja's own class fails where the folder cannot be written to or holds a damaged file: here the templates are
     compiled again.  With PYTHONDONTWRITEBYTECODE nothing is written.
@@ -38,6 +40,18 @@ class TemplateCache(jinja2.FileSystemBytecodeCache):
 
     def __init__(self, templates: Path) -> None:
         super().__init__(str(templates / "__pycache__"), f"page-{__version__}-%s.jinja2")
+        self._templates = templates
+
+    def get_bucket(self, environment: jinja2.Environment, name: str, filename: str | None, source: str) -> Bucket:
+        """Return the code that was shipped for exactly this source, or else what the cache has."""
+        path = compiled_path(self._templates, name, source)
+        with suppress(OSError, ValueError, EOFError, SyntaxError, ImportError):
+            code = SourceFileLoader(path.stem, str(path)).get_code(path.stem)
+            if code and "debug_info" in code.co_names:  # its last statement, so the file is whole
+                bucket = Bucket(environment, path.stem, checksum="")
+                bucket.code = code.replace(co_filename=filename or name)  # tracebacks quote the template
+                return bucket
+        return super().get_bucket(environment, name, filename, source)
 
     def load_bytecode(self, bucket: Bucket) -> None:
         """Read a compiled template, if there is a valid one."""
@@ -57,15 +71,8 @@ class TemplateCache(jinja2.FileSystemBytecodeCache):
 
 def environment(templates: Path = TEMPLATES, say: Language = ENGLISH) -> jinja2.Environment:
     """Return an environment that escapes every value, translates it, and makes control characters visible."""
-    jinja = jinja2.Environment(
-        loader=jinja2.FileSystemLoader(templates),
-        bytecode_cache=TemplateCache(templates),
-        autoescape=True,
-        undefined=jinja2.StrictUndefined,
-        finalize=partial(printable, say=say),
-        trim_blocks=True,
-        lstrip_blocks=True,
-    )
+    jinja = bare_environment(templates, finalize=partial(printable, say=say))
+    jinja.bytecode_cache = TemplateCache(templates)
     jinja.filters |= {"thousands": "{:,}".format, "listed": list_text, "breakable": breakable, "unbroken": unbroken}
     jinja.filters |= {"prose": partial(prose, say=say), "phrase": partial(phrase, say=say)}
     jinja.globals |= _gettext_functions(say) | {"language": say.code}

@@ -38,7 +38,8 @@ def test_the_wheel_holds_the_four_packages_and_nothing_else(installed):
 
 @pytest.mark.parametrize("package", sorted(PACKAGES))
 def test_every_file_of_a_package_is_in_the_wheel(installed, package):
-    assert files_below(installed / package) - {"_version.py"} == files_below(ROOT / package) - {"_version.py"}
+    sources = {name for name in files_below(installed / package) if "templates/compiled/" not in name}
+    assert sources - {"_version.py"} == files_below(ROOT / package) - {"_version.py"}
 
 
 def test_templates_and_samples_are_among_them(installed):
@@ -47,6 +48,20 @@ def test_templates_and_samples_are_among_them(installed):
     assert (installed / "ha_report/knowledge/data/agents/filesystem.toml").stat().st_size > 10_000
     assert (installed / "ha_report/demo/nic/node02/pacemaker.log").stat().st_size > 10_000
     assert (installed / "ha_report/demo/heartbeat/node01/ha-log").stat().st_size > 10_000
+
+
+@pytest.mark.parametrize("language", ["en", "ja"])
+def test_the_compiled_templates_give_the_page_of_their_sources(installed, language, tmp_path):
+    changes = {"shipped": "jinja2.Environment._generate = None", "sources": "jinja2.__version__ = '0.0'"}
+    for name, change in changes.items():
+        program = f"import jinja2; {change}; from ha_report.__main__ import main; main()"
+        command = [sys.executable, "-B", "-c", program, "demo", "--quiet", f"--lang={language}", tmp_path / name]
+        subprocess.run(command, cwd=installed, check=True)
+    assert (tmp_path / "shipped/index.html").read_bytes() == (tmp_path / "sources/index.html").read_bytes()
+
+
+def test_every_template_is_compiled(installed):
+    assert len(list(installed.rglob("templates/compiled/*.py"))) == len(list(installed.rglob("*.j2")))
 
 
 def test_the_licence_and_the_command_come_along(installed):

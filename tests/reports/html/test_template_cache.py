@@ -6,6 +6,7 @@ import jinja2
 import pytest
 
 from ha_report.translation import Phrase
+from reports.html.compiled_templates import compile_templates
 from reports.html.environment import environment
 from reports.text.language import language_of
 
@@ -29,6 +30,35 @@ def test_a_template_is_compiled_once(templates, monkeypatch):
     assert rendered(templates) == "Hello &lt;you&gt;"
     assert len(cached(templates)) == 1
     monkeypatch.setattr(jinja2.Environment, "_generate", None)  # the compiler is gone
+    assert rendered(templates) == "Hello &lt;you&gt;"
+
+
+def test_a_shipped_template_needs_neither_compiler_nor_cache(templates, monkeypatch):
+    (templates / "page.j2").write_text("{{ '<' }} {{ 1000 | thousands }} {{ name }}")
+    compile_templates(templates, templates)
+    monkeypatch.setattr(jinja2.Environment, "_generate", None)
+    assert rendered(templates, "\x1b<") == "&lt; 1,000 \\x1b&lt;"
+    assert cached(templates) == []
+
+
+def test_an_edited_template_wins_over_the_shipped_one(templates):
+    compile_templates(templates, templates)
+    (templates / "page.j2").write_text("Bye {{ name }}")
+    assert rendered(templates) == "Bye &lt;you&gt;"
+
+
+def test_another_release_of_jinja_compiles_for_itself(templates, monkeypatch):
+    compile_templates(templates, templates)
+    monkeypatch.setattr(jinja2, "__version__", "9.0.0")
+    rendered(templates)
+    assert len(cached(templates)) == 1
+
+
+@pytest.mark.parametrize("damage", [b"", b"def (", b"\0"])
+def test_a_damaged_shipped_template_is_ignored(templates, damage):
+    compile_templates(templates, templates)
+    [path] = templates.glob("compiled/*.py")
+    path.write_bytes(damage)
     assert rendered(templates) == "Hello &lt;you&gt;"
 
 
