@@ -17,7 +17,7 @@ from ha_report.errors import NothingToRead, ReversedWindow
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import first_names
 from ha_report.files.destination import NoTemporaryDirectory, temporary_folder
-from ha_report.masking.log_sieve import sift
+from ha_report.masking.log_sieve import sifting_finder
 from ha_report.open_sources import (
     BEYOND_LIMIT,
     OpenedSource,
@@ -98,7 +98,7 @@ def read_cluster_data(
             scratch=folder and folder / "texts",
             on_read=on_read,
             converts_journals=converts_journals,
-            sift=sift,
+            sift=sifting_finder,
         )
         readings, window = _read_window(named_roots, zone, window, options)
         drop_crm_report_events(readings)

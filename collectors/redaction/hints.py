@@ -9,7 +9,7 @@ import re
 from collectors.redaction.detect import search_rows
 
 # Of a command line, only words that look like passwords are masked elsewhere, and these have a capital.
-_CAPITAL_IN_LINE = rb"[^\n]*[A-Z\xc0-\xde]"  # words are decoded as Latin-1
+_CAPITAL_IN_LINE = rb"[^\nA-Z\xc0-\xde]*[A-Z\xc0-\xde]"  # the first one; words are decoded as Latin-1
 _OPTION_IN_LINE = rb"""[^\n]*[\s"',\[]-"""
 _END_OF_PARAMETER = rb"""\w*["'=]"""
 _COMMON_PROGRAMS = (b"curl", b"snmp", b"mysql", b"mariadb", b"ldap", b"fence_", b"rabbit", b"mongo")

@@ -3,10 +3,8 @@
 `Mask` learns from these passages what `redact` learns from the whole log, which takes it many times as long.
 """
 
-from collections import deque
-from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from functools import cache, partial
+from functools import lru_cache, partial
 from itertools import chain, pairwise
 from pathlib import Path
 
@@ -16,7 +14,7 @@ from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.processes import map_in_processes, may_fork
 from parsers.logs.anchor_search import Finder, finder, hyperscan_finder
-from parsers.logs.newlines import MAX_LINE_BYTES, Buffer
+from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, Hits
 from parsers.logs.parallel import split_offsets
 from parsers.logs.scan import blocks_of
 
@@ -28,17 +26,20 @@ _NEXT_MESSAGE = lazy_compile(rb"\n[^\n:]{0,30}:\d\d:\d\d")
 _KEY_OR_PROCESS_LIST = lazy_compile(rb"-- ?BEGIN |TIME C")  # these continue in lines that have a time
 
 
-def sift(blocks: Iterable[Buffer], passages: list[bytes], log_size: int) -> Iterator[Buffer]:
-    """Pass on blocks of whole lines, and add each passage that reveals another secret to `passages`."""
-    find = _hint_finder() if log_size >= HINTS_FROM_BYTES else _literal_finder()
-    sieve, unfinished = _Sieve(passages), b""
-    for block in blocks:
-        if unfinished:
-            head = bytes(block[:_OVERLAP_BYTES])
-            text = unfinished + head[: head.rfind(b"\n") + 1]
-            sieve.examine(text[: _end_of_passage(text, 0, len(unfinished) - 1)])
-        unfinished = sieve.examine_at(block, [end - 1 for end, _ in find(block)])
-        yield block
+def sifting_finder(anchors: tuple[bytes, ...], passages: list[bytes], log_size: int) -> Finder:
+    """Return a finder of `anchors` that, in the same pass, adds each passage with another secret to `passages`.
+
+    It must get the blocks of one log, in order and in whole lines.
+    """
+    find_both = _hint_finder(anchors) if log_size >= HINTS_FROM_BYTES else _literal_finder(anchors)
+    sieve, anchor_count = _Sieve(passages), len(anchors)
+
+    def find(block: Buffer) -> Hits:
+        hits = find_both(block)
+        sieve.examine_block(block, [end - 1 for end, number in hits if number >= anchor_count])
+        return [hit for hit in hits if hit[1] < anchor_count]
+
+    return find
 
 
 def sift_file(path: Path, jobs: int) -> list[bytes]:
@@ -60,7 +61,9 @@ def _sift_part(path: Path, part: tuple[int, int | None]) -> list[bytes]:
             file.seek(begin + limit)
             limit += len(file.readline(MAX_LINE_BYTES))  # half a secret must not be learnt
             file.seek(begin)
-        deque(sift(blocks_of(file.readinto, limit), passages, path.stat().st_size), maxlen=0)
+        sift = sifting_finder((), passages, path.stat().st_size)
+        for block in blocks_of(file.readinto, limit):
+            sift(block)
     return passages
 
 
@@ -71,8 +74,17 @@ class _Sieve:
         self._passages = passages
         self._redactor = Redactor(uses_run_id=False)
         self._secrets_by_shape: dict[bytes, list[tuple[bytes, int]]] = {}  # values and their offsets
+        self._unfinished = b""
 
-    def examine_at(self, block: Buffer, offsets: list[int]) -> bytes:
+    def examine_block(self, block: Buffer, offsets: list[int]) -> None:
+        """Examine the passage that the previous block left unfinished, and those at the sorted `offsets`."""
+        if self._unfinished:
+            head = bytes(block[:_OVERLAP_BYTES])
+            text = self._unfinished + head[: head.rfind(b"\n") + 1]
+            self.examine(text[: _end_of_passage(text, 0, len(self._unfinished) - 1)])
+        self._unfinished = self._examine_at(block, offsets)
+
+    def _examine_at(self, block: Buffer, offsets: list[int]) -> bytes:
         """Examine the passages at the sorted `offsets`; return the last one if the next block may continue it."""
         if not offsets or self._redactor.known.is_full:
             return b""
@@ -117,16 +129,21 @@ def _literals() -> list[bytes]:
     return [literal for literal, _, _ in search_rows()]
 
 
-@cache
-def _literal_finder() -> Finder:
-    return finder(_literals())
+@lru_cache(maxsize=4)
+def _literal_finder(anchors: tuple[bytes, ...]) -> Finder:
+    return finder([*anchors, *_literals()])
 
 
-@cache
-def _hint_finder() -> Finder:
+@lru_cache(maxsize=4)
+def _hint_finder(anchors: tuple[bytes, ...]) -> Finder:
     from collectors.redaction.hints import COMMAND_HINTS, hints  # noqa: PLC0415 - only for large logs
 
     try:
-        return hyperscan_finder(hints(), are_literals=False)
+        return hyperscan_finder([*map(_as_expression, anchors), *hints()], are_literals=False)
     except ImportError:  # hyperscan is in the extra `fast`
-        return finder(_literals(), COMMAND_HINTS)
+        of_secrets_alone = {literal: hint for literal, hint in COMMAND_HINTS.items() if literal not in anchors}
+        return finder([*anchors, *_literals()], of_secrets_alone)
+
+
+def _as_expression(literal: bytes) -> bytes:
+    return b"".join(rb"\x%02x" % byte for byte in literal)

@@ -7,7 +7,7 @@ digits).  Without hints, all three find the same candidate lines.
 
 import re
 from collections.abc import Callable, Iterator, Mapping
-from functools import cache, lru_cache
+from functools import cache
 from itertools import accumulate, compress, count
 from types import MappingProxyType
 from typing import Any
@@ -129,7 +129,6 @@ def shape_cache_finder(anchors: list[bytes], hints: Hints = _NO_HINTS) -> Finder
     return find
 
 
-@lru_cache(maxsize=1)  # a block is searched for secrets, and then for events
 def _split_lines(text: bytes) -> tuple[list[bytes], list[bytes], list[int]]:
     """Return the lines, their shapes, and where they would end without the newlines."""
     lines = text.split(b"\n")

@@ -5,7 +5,7 @@ completes times and nodes once all files are read.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import nullcontext
 from pathlib import Path
 from typing import NamedTuple
@@ -15,13 +15,14 @@ from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream
 from ha_report.knowledge.base import cached_by_site
 from ha_report.logs.lines.quotes import CONTEXT_LINES, NEARBY_LINES
 from parsers.logs import event_limit
+from parsers.logs.anchor_search import Finder
 from parsers.logs.context_lines import ContextRecorder
 from parsers.logs.line_headers import AroundTime, LineHeader, LineReader
 from parsers.logs.message_matching import EventFields, MatchedMessage, message_matcher, scanner
 from parsers.logs.newlines import Buffer, CandidateLine
 from parsers.logs.operation_records import ctime_stamp
 from parsers.logs.parsed_log import ParsedLog
-from parsers.logs.scan import blocks_of
+from parsers.logs.scan import Scanner, blocks_of
 from parsers.logs.time_samples import PROBED_SIZE, Sampler
 from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
 from parsers.logs.unknown_errors import AGENT_EVENT_KINDS, DAEMONS, ROUTINE_MONITOR, is_logged_by_fence_agent, kind_of
@@ -41,14 +42,12 @@ _READ_AHEAD_MIN_BYTES = 1 << 20  # compressed size from which a separate thread 
 _CONTEXT_SIZE = 96 << 20  # bytes of lines that are kept of a compressed file: events and the lines around them
 
 
-BlockWatcher = Callable[[Iterable[Buffer]], Iterable[Buffer]]  # passes on the blocks of a log
-
-
-def read_log(path: Path, log: ParsedLog, part: slice | None = None, watch: BlockWatcher = iter) -> None:
+def read_log(path: Path, log: ParsedLog, part: slice | None = None, find: Finder | None = None) -> None:
     """Read the log at `path` into `log`.
 
     A damaged or truncated compressed file is read as far as possible, and `log.input.skipped` gives the reason.
-    `part` limits a plain file to a range of bytes that begins and ends with whole lines.
+    `part` limits a plain file to a range of bytes that begins and ends with whole lines.  `find` replaces the usual
+    search for the anchors.
     """
     with open_decompressed(path) as file:
         if not isinstance(file, DecompressedStream):
@@ -56,7 +55,7 @@ def read_log(path: Path, log: ParsedLog, part: slice | None = None, watch: Block
             file.seek(first)
             size = part.stop - part.start if part else path.stat().st_size
             probed = part is not None or size >= PROBED_SIZE
-            read_blocks(watch(blocks_of(file.readinto, size)), log, probed=probed, first=first)
+            read_blocks(blocks_of(file.readinto, size), log, probed=probed, first=first, find=find)
             if log.input.bytes != size:
                 log.line_offsets.checkpoints = []
             return
@@ -64,7 +63,7 @@ def read_log(path: Path, log: ParsedLog, part: slice | None = None, watch: Block
 
         large = path.stat().st_size >= _READ_AHEAD_MIN_BYTES
         with blocks_ahead(file.fill) if large else nullcontext(file.fill) as readinto:
-            read_blocks(watch(blocks_of(readinto)), log, keep_context=True)
+            read_blocks(blocks_of(readinto), log, keep_context=True, find=find)
     log.line_offsets.checkpoints = []
 
 
@@ -75,6 +74,7 @@ def read_blocks(
     keep_context: bool = False,
     probed: bool = False,
     first: int = 0,
+    find: Finder | None = None,
 ) -> None:
     """Read blocks of complete lines into `log`, up to any damage; they start at byte `first` of their file.
 
@@ -82,7 +82,7 @@ def read_blocks(
     """
     reader = _CandidateReader(log, _CONTEXT_SIZE if keep_context else 0, probed=probed)
     try:
-        reader.read(blocks, first)
+        reader.read(blocks, first, Scanner([], find) if find else scanner())
     except DECOMPRESSION_ERRORS as problem:
         log.input.skipped = f"{PARTLY_READ}: {problem}"
     reader.finish()
@@ -135,9 +135,9 @@ class _CandidateReader:
         self.headers: defaultdict[LineHeader, int] = defaultdict(int)  # of the latest candidate lines
         self.undated: list[int] = []  # events of corosync that get the time of Pacemaker's next line
 
-    def read(self, blocks: Iterable[Buffer], first: int) -> None:
+    def read(self, blocks: Iterable[Buffer], first: int, scan: Scanner) -> None:
         """Read all candidate lines."""
-        entry, scan = self.log.input, scanner()
+        entry = self.log.input
         try:
             watched = self.sampler.watch(self._count_and_trim(blocks))
             if self.context is not None:

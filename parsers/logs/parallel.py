@@ -14,16 +14,15 @@ from ha_report.cluster.model.core import PARTLY_READ, InputFile, Source
 from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed
 from ha_report.processes import map_in_processes, may_fork
 from parsers.logs import event_limit
+from parsers.logs.anchor_search import Finder
 from parsers.logs.log_file import (
     MAX_EXAMPLES,
     UNPACKED_RATIO,
-    BlockWatcher,
     operation_key,
     read_log,
     set_majority_format,
 )
-from parsers.logs.message_matching import anchors_of, message_matcher
-from parsers.logs.newlines import Buffer
+from parsers.logs.message_matching import anchors_of, message_matcher, pattern_table
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_samples import PROBED_SIZE, probe_log
 from parsers.logs.timestamps_and_year_rollover import add_years
@@ -34,8 +33,8 @@ _MIN_SIZE = 64 << 20  # total size from which worker processes are used
 _PARTS_PER_JOB = 4  # several, as some parts take longer than others
 MIN_SIFTED_SIZE = 1 << 18  # bytes; a smaller log is simply read again for its secrets
 
-# Passes on the blocks of a log of the given size, and adds the passages that reveal secrets to the list.
-Sift = Callable[[Iterable[Buffer], list[bytes], int], Iterable[Buffer]]
+# Makes a finder of anchors for a log of the given size, which also adds the passages that reveal secrets to the list.
+Sift = Callable[[tuple[bytes, ...], list[bytes], int], Finder]
 OnRead = Callable[[int, int], None]  # bytes that are read, and bytes of all logs
 
 
@@ -135,7 +134,7 @@ def _run_task(task: _Task) -> ParsedLog:
     if task.part and not task.full_range:
         log.unrequested = []
     try:
-        read_log(task.log.path, log, task.part, _watcher(task.log, log))
+        read_log(task.log.path, log, task.part, _sifting_finder(task.log, log))
         full_range = task.full_range if task.part else slice(0, log.input.bytes)
         if (
             full_range and full_range.stop - full_range.start >= PROBED_SIZE and log.line_offsets.checkpoints
@@ -146,13 +145,13 @@ def _run_task(task: _Task) -> ParsedLog:
     return log
 
 
-def _watcher(log: Log, content: ParsedLog) -> BlockWatcher:
-    """Return what sifts a large log for secrets, if all of it is read."""
+def _sifting_finder(log: Log, content: ParsedLog) -> Finder | None:
+    """Return the finder that also sifts a large log for secrets, if all of it is read."""
     sift, size = log.sift, _estimated_size(log)
     if sift is None or log.section is not None or size < MIN_SIFTED_SIZE:
-        return iter
+        return None
     passages = content.secret_passages = []
-    return lambda blocks: sift(blocks, passages, size)
+    return sift(pattern_table()[0], passages, size)
 
 
 def _join_parts(logs: Sequence[Log], parts: Iterator[tuple[_Task, ParsedLog]], jobs: int) -> Iterator[ParsedLog]:

@@ -64,7 +64,7 @@ def blocks_of(readinto: Callable[[memoryview], int | None], limit: int | None = 
     All blocks share one buffer, so a block is valid only until the next is requested.  Lines are truncated to
     MAX_LINE_BYTES but keep their newline, so line numbers stay correct.
     """
-    buffer = bytearray(MAX_LINE_BYTES + BLOCK)
+    buffer = bytearray(MAX_LINE_BYTES + BLOCK if limit is None else min(MAX_LINE_BYTES + BLOCK, limit))
     view, carried_bytes, skipping, bytes_left = memoryview(buffer), 0, False, limit
     while bytes_left != 0 and (
         bytes_read := readinto(

@@ -3,7 +3,6 @@
 import gzip
 import re
 import sys
-from collections import deque
 from functools import cache
 
 import pytest
@@ -12,8 +11,9 @@ from collectors.redaction import repeated_values
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
 from ha_report.masking import log_sieve
-from ha_report.masking.log_sieve import HINTS_FROM_BYTES, sift, sift_file
+from ha_report.masking.log_sieve import HINTS_FROM_BYTES, sift_file, sifting_finder
 from parsers.logs import anchor_search, parallel, window
+from parsers.logs.message_matching import pattern_table
 from tests.masking.outputs import files_in, run
 from tests.support.paths import ROOT
 
@@ -82,7 +82,9 @@ def learnt_from(texts):
 
 def sifted(*blocks, size=HINTS_FROM_BYTES):
     passages = []
-    deque(sift([block.encode() for block in blocks], passages, size), maxlen=0)
+    find = sifting_finder(pattern_table()[0], passages, size)
+    for block in blocks:
+        find(block.encode())
     return passages
 
 
@@ -98,6 +100,21 @@ def test_the_passages_reveal_all_that_the_whole_log_does(size, has_fast, monkeyp
     examples += ["stonith -p Kx7pQ2zW9", "(root) CMD (/opt/shop/sync schlüssel4711)"]
     logs = [ROUTINE + head + re.sub("[«»]", "", example) + "\n" for example in examples for head in ("", HEAD)]
     assert [log for log in logs if learnt_from([log.encode()]) - learnt_from(sifted(log, size=size))] == []
+
+
+@pytest.mark.parametrize("size", [0, HINTS_FROM_BYTES])
+@pytest.mark.parametrize("has_fast", [True, False])
+def test_one_pass_finds_an_anchor_that_also_announces_a_secret(size, has_fast, monkeypatch):
+    if not has_fast:
+        monkeypatch.setitem(sys.modules, "hyperscan", None)
+        monkeypatch.setattr(anchor_search, "ahocorasick_rs", None)
+    for name in ("_hint_finder", "_literal_finder"):
+        monkeypatch.setattr(log_sieve, name, getattr(log_sieve, name).__wrapped__)
+    passages = []
+    find = sifting_finder((b"passw", b"mysql", "ü [(".encode()), passages, size)
+    hits = find(f"{HEAD}password=Kx7pQ2zW9\n{HEAD}mysql died\n{HEAD}ü [(\n".encode())
+    assert [anchor for _, anchor in hits] == [0, 1, 2]
+    assert learnt_from(passages) == {b"Kx7pQ2zW9"}
 
 
 @pytest.mark.parametrize(("name", "pack"), [("messages", bytes), ("messages.gz", gzip.compress)])
