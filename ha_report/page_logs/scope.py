@@ -1,6 +1,7 @@
 """Decides which messages bear on a report's incidents.  The others may hold business data, which no pattern can find."""
 
 from collections.abc import Iterator
+from functools import lru_cache
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, configured_resources
@@ -37,6 +38,7 @@ class LineScope:
         self._resources = concerned | {base_name(name) for name in names.union(report.events.resource) if name}
         agents = filter(None, (agent_of(data, name) for name in self._resources))
         self._agents = {agent.rpartition(":")[2] for agent in agents if agent.startswith(("ocf", "heartbeat"))}
+        self._is_unrelated = lru_cache(maxsize=1024)(self._is_out_of_scope)
 
     def holds(self, message: LogMessage) -> bool:
         """Say whether a page may hold a message that its report does not quote."""
@@ -58,9 +60,12 @@ class LineScope:
         if header is None:
             return None
         program = header["program"]
+        return program if self._is_unrelated(program) else None
+
+    def _is_out_of_scope(self, program: str) -> bool:
         if _CLUSTER_OR_SYSTEM.fullmatch(program) or program in self._agents:
-            return None
-        return None if any(voice.may_have_written(program) for voice in self._voices) else program
+            return False
+        return not any(voice.may_have_written(program) for voice in self._voices)
 
     def holds_line(self, line: Evidence) -> bool:
         """Like `holds`, for a line of any file, numbered as reports cite it."""

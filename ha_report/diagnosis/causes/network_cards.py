@@ -43,7 +43,8 @@ _FAULTS: tuple[tuple[re.Pattern[str], Callable[[str], Phrase]], ...] = (
 )
 _DEAD_BOND = lazy_compile(r"\b(?P<bond>[\w.@-]+): now running without any active interface")
 _KERNEL_FAULT = lazy_compile(
-    r"\bkernel: .*(?:" + "|".join((_DEAD_BOND.pattern, *(words.pattern for words, _ in _FAULTS))) + ")"
+    # A leading literal is found many times as fast as a leading \b.
+    r"kernel: (?<!\wkernel: ).*(?:" + "|".join((_DEAD_BOND.pattern, *(words.pattern for words, _ in _FAULTS))) + ")"
 )
 # "e1000e 0000:02:00.0 eth0: ...", "NETDEV WATCHDOG: eth0 (tg3): ...", "eth0: Link is down", "for interface eth1".
 _NIC = lazy_compile(

@@ -29,6 +29,7 @@ _TIME_WITH_ZONE = lazy_compile(
     r"(?<![\d:])(?P<hour>\d?\d):(?P<minute>\d\d):(?P<second>\d\d)(?!:?\d)(?:[.,](?P<fraction>\d{1,6})\d*)?"
     r"(?: ?(?P<zone>Z|UTC|GMT|[+-][01]\d:?[0-5]\d)\b)?"
 )
+_SYSLOG_TIME = lazy_compile(r"(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)" + _TIME_WITH_ZONE.pattern)
 _EPOCH = lazy_compile(r"\[?(1\d{9}(?:\.\d+)?)[\]: ]")
 _YEAR = lazy_compile(r"\b(20\d\d)[-/]\d\d[-/]\d\d|\d[- /][A-Z][a-z]{2}[- /](20\d\d)\b")
 # Web servers join the date and the time with a colon.
@@ -68,6 +69,8 @@ class LineTimes:
         self.written_time = lru_cache(maxsize=2048)(self._corrected_time)
         self._edge_time = lru_cache(maxsize=4096)(self._first_time)
         self._zone_at = lru_cache(maxsize=256)(self._zone_of_event)
+        self._hour_at = lru_cache(maxsize=256)(self._hour_near_event)
+        self._event_lines = [number for number, _ in events]
         self._may_hold_traces = may_hold_traces(file.name)
         self._trace_in = cache(self._open_trace)
         self.writer_of_trace: Callable[[str, int], str | None] = lambda _path, _time_us: file.node
@@ -168,24 +171,32 @@ class LineTimes:
 
     def _written_time(self, number: int) -> int | None:
         """Return the time that stands in a line; in a trace, it may stand above the line."""
-        if trace := self.trace_at(number):
+        if self._may_hold_traces and (trace := self.trace_at(number)):
             return trace.time_of(number)
-        head = _head(self.file.line(number))
-        if epoch := _EPOCH.match(head):
-            return round(float(epoch[1]) * SECOND)
-        clock = _TIME_WITH_ZONE.search(head)
-        if clock is None or (head[0] == " " and _UNIT_STATE.match(head)):
-            return None
+        line = self.file.line(number)
+        clock = _SYSLOG_TIME.match(line, 0, _HEAD_LENGTH)
+        if clock is None:
+            head = _head(line)
+            if epoch := _EPOCH.match(head):
+                return round(float(epoch[1]) * SECOND)
+            clock = _TIME_WITH_ZONE.search(head)
+            if clock is None or (head[0] == " " and _UNIT_STATE.match(head)):
+                return None
         hour, minute, second, fraction, written_zone = clock.groups("")
-        date = head[: clock.start()]
+        date = clock.string[: clock.start("hour")]
+        hour_us = self._hour_at(date, hour, written_zone, bisect_right(self._event_lines, number))
+        fraction_us = int(fraction.ljust(6, "0")) if fraction else 0
+        return hour_us and hour_us + (int(minute) * 60 + int(second)) * SECOND + fraction_us
+
+    def _hour_near_event(self, date: str, hour: str, written_zone: str, earlier_events: int) -> int | None:
+        """Return when the hour of a line began, which has so many events up to it."""
         if self._events:
-            event = self._events[max(bisect_right(self._events, (number + 1,)) - 1, 0)]
+            event = self._events[max(earlier_events - 1, 0)]
             near_us, zone = event[1], _zone_named(written_zone) or self._zone_at(event)
         else:
             near_us = self._end_us - (BACK_FOR_YEAR if len(date) > 1 else BACK_FOR_DAY)
             zone = _zone_named(written_zone) or self._zone
-        hour_us = _begin_of_hour(date, hour, zone, near_us - near_us % _HOUR)
-        return hour_us and hour_us + (int(minute) * 60 + int(second)) * SECOND + int(fraction.ljust(6, "0"))
+        return _begin_of_hour(date, hour, zone, near_us - near_us % _HOUR)
 
     def _zone_of_event(self, event: tuple[int, int]) -> tzinfo:
         """Return the zone in which the line of an event is written."""

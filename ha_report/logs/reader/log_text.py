@@ -1,6 +1,5 @@
 """Reads whole messages from a range of lines of one log."""
 
-from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import PurePosixPath
@@ -36,12 +35,12 @@ def tag_of(line: str) -> str:
 
 def few_repeats(most: int) -> LineFilter:
     """Return a filter that lets `most` of the lines pass that differ only in their digits."""
-    counts: Counter[bytes] = Counter()
+    counts: dict[bytes, int] = {}
 
     def is_wanted(line: str) -> bool:
         letters = line[:MAX_QUOTE_LENGTH].encode().translate(None, b"0123456789")
-        counts[letters] += 1
-        return counts[letters] <= most
+        count = counts[letters] = counts.get(letters, 0) + 1
+        return count <= most
 
     return is_wanted
 

@@ -141,7 +141,7 @@ def bytes_of_file(path: Path) -> ReadBytes:
     """Return a function that reads from a plain file; it reads nothing once the file is gone."""
 
     def read(begin: int, size: int) -> bytes:
-        with suppress(OSError), path.open("rb") as file:
+        with suppress(OSError), path.open("rb", buffering=0) as file:
             file.seek(begin)
             return file.read(size)
         return b""
