@@ -1,5 +1,6 @@
 """Measures a command in several checkouts, on generated inputs, and prints the result as a row of a table."""
 
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -31,12 +32,12 @@ PACKED = {"gz": 250 * MB, "zst": 250 * MB, "xz": 50 * MB, "bz2": 50 * MB}
 ALARMS = (1, 2)  # exit statuses of `--format nagios` that are no failure
 
 
-def has_succeeded(command: Command, cost: Cost) -> bool:
+def has_succeeded(name: str, command: Command, cost: Cost) -> bool:
     """Return whether a command succeeded.  An earlier commit may lack an option, but a failure here ends the run."""
     if not cost.status or ("nagios" in command.arguments and cost.status in ALARMS):
         return True
     message = f"Failed in {command.folder}: {' '.join(map(str, command.arguments))}\n{cost.last_output}"
-    if command.folder == ROOT:
+    if name == HERE or command.folder == ROOT:
         sys.exit(message)
     print(message, file=sys.stderr)
     return False
@@ -58,6 +59,14 @@ def python(*arguments):
     return subprocess.run(command, check=True, cwd=ROOT, env=environment(), stdout=subprocess.PIPE).stdout
 
 
+def _install(root: Path) -> Path:
+    site = root.with_name(f"{root.name}-installed")
+    python("-m", "build", "--quiet", "--wheel", "--no-isolation", "--outdir", site, root)
+    python("-m", "zipfile", "--extract", *site.glob("*.whl"), site)
+    python("-m", "compileall", "-q", site)
+    return site
+
+
 class Table:
     """The checkouts and the inputs; prints each row once it is measured."""
 
@@ -76,6 +85,15 @@ class Table:
         subprocess.run(["tar", "-xf", archive, "-C", root], check=True)
         python("-m", "compileall", "-q", *(root / package for package in PACKAGES))
         return root
+
+    def installations(self) -> dict[str, Path]:
+        """Build each checkout's wheel, and unpack and compile it as pip does."""
+        sources = self.folder / "sources"  # a build rewrites the file with the version
+        for name in (*PACKAGES, "installers"):
+            shutil.copytree(ROOT / name, sources / name, ignore=shutil.ignore_patterns("__pycache__"))
+        for name in ("pyproject.toml", "README.md", "LICENSE"):
+            shutil.copy(ROOT / name, sources)
+        return {name: _install(root) for name, root in (self.roots | {HERE: sources}).items()}
 
     def scaled(self, number):
         """Return how large an input is at this scale."""
@@ -127,9 +145,10 @@ class Table:
         *,
         only_here: bool = False,
         clock: bool = False,
+        roots: Mapping[str, Path] | None = None,
     ) -> dict[str, list[Cost]]:
-        """Return each round's cost of a command in each checkout, and of `others` in this one."""
-        runs = {name: (command, root) for name, root in self.roots.items() if name == HERE or not only_here}
+        """Return each round's cost of a command in each checkout or in `roots`, and of `others` in this one."""
+        runs = {name: (command, root) for name, root in (roots or self.roots).items() if name == HERE or not only_here}
         runs |= {name: (other, ROOT) for name, other in (others or {}).items()}
         costs: dict[str, list[Cost]] = {name: [] for name in runs}
         deadline = time.monotonic() + self.seconds
@@ -141,7 +160,7 @@ class Table:
             costs = {
                 name: [*costs[name], cost]
                 for name, ran, cost in zip(costs, commands, measured, strict=True)
-                if has_succeeded(ran, cost)
+                if has_succeeded(name, ran, cost)
             }
             if time.monotonic() > deadline:
                 break

@@ -1,4 +1,4 @@
-"""Prints the times for docs/performance.md: the same commands in this checkout and in earlier commits.
+"""Compares the times of the same commands in this checkout and in earlier commits.
 
 python benchmarks/table.py b8b0195a
 python benchmarks/table.py HEAD --quick
@@ -26,13 +26,13 @@ from measure import ROOT
 DEMO = ROOT / "ha_report/demo/nic"
 FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal", "lzma_mt", "stringzilla")
 ANCHORS = "from parsers.logs.message_matching import pattern_table; print(b'\\n'.join(pattern_table()[0]).decode())"
-NO_SLOWER = "1.1"  # the goal, as a ratio to the earlier commit
+NO_SLOWER = "1.05"  # the goal, as a ratio to the earlier commit; lower goals refer to b8b0195a
 WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--timezone", "UTC")
 
 
 def syslog(table: Table) -> None:
     """A machine's log with few lines of the cluster."""
-    table.row(f"{table.named(GB)} of syslog", NO_SLOWER, table.measure(table.report(table.log("syslog", GB)), 3))
+    table.row(f"{table.named(GB)} of syslog", "0.75", table.measure(table.report(table.log("syslog", GB)), 3))
 
 
 def parallel(table: Table) -> None:
@@ -54,7 +54,14 @@ def parallel(table: Table) -> None:
 def small(table: Table) -> None:
     """The sample incident."""
     table.row("a small bundle", NO_SLOWER, table.measure(table.report(DEMO), 5))
-    table.row("the same, `show`", NO_SLOWER, table.measure(table.shown(DEMO), 5))
+    table.row("the same, `show`", "0.9", table.measure(table.shown(DEMO), 5))
+
+
+def read_only(table: Table) -> None:
+    """The sample incident, from an installed wheel.  With -B nothing is cached in it, even by root."""
+    interpreter, *arguments = table.report(DEMO)
+    costs = table.measure([interpreter, "-B", *arguments], 5, roots=table.installations())
+    table.row("a small bundle, from a read-only installation", "0.75", costs)
 
 
 def short_outputs(table: Table) -> None:
@@ -194,6 +201,7 @@ def packages(table):
 QUICK = (small, syslog, dense, failures)
 USUAL = (
     *QUICK,
+    read_only,
     short_outputs,
     debug,
     growth,
