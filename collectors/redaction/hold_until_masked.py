@@ -15,8 +15,6 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import BinaryIO
 
-from ha_report.files.zstandard import zstd
-
 MEMORY_BYTES = 128 << 20  # compressed: some 2 GB of logs
 COMPRESSION_LEVEL = 1
 
@@ -83,6 +81,8 @@ class HeldFile:
 
     def fill(self, contents: Iterator[bytes]) -> None:
         """Store the contents."""
+        from ha_report.files.zstandard import zstd  # noqa: PLC0415 - only when collecting
+
         for data in contents:
             if data:
                 self.blocks.append(self.store.put(zstd.compress(data, level=COMPRESSION_LEVEL)))
@@ -90,11 +90,15 @@ class HeldFile:
 
     def peek(self) -> Iterator[bytes]:
         """Yield the contents, and keep them."""
+        from ha_report.files.zstandard import zstd  # noqa: PLC0415 - only when collecting
+
         for handle in self.blocks:
             yield zstd.decompress(self.store.get(handle))
 
     def take(self) -> Iterator[bytes]:
         """Yield the contents, and free each block."""
+        from ha_report.files.zstandard import zstd  # noqa: PLC0415 - only when collecting
+
         for number, handle in enumerate(self.blocks):
             yield zstd.decompress(self.store.get(handle))
             self.store.drop(handle)

@@ -18,7 +18,6 @@ from ha_report.content.node_cards import node_cards
 from ha_report.content.proof_lines import proofs_of
 from ha_report.content.summary.build_summary import base_summary, group_failures
 from ha_report.content.summary.headline import older_failures
-from ha_report.content.timeline.build_timeline import build_timeline
 from ha_report.copies.replicated import replicated_resources
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
@@ -145,6 +144,8 @@ def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) 
     leading = report.verdict.finding
     candidates = [leading] if leading else [entry for entry in report.findings if not is_outdated(data, entry)]
     time = next((finding.time for finding in candidates if finding.time is not None), None)
+    from ha_report.content.timeline.build_timeline import build_timeline  # noqa: PLC0415 - most views have none
+
     return build_timeline(data, report.node_names, time, for_terminal=for_terminal)
 
 

@@ -11,7 +11,6 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.time_tolerances import SYNC_LOSS_NOTICED
 from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState, Reading
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.witnesses import readings_of
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind, order_of
 from ha_report.history.last_state import last_promoted_node, promoted_nowhere, resource_location
@@ -26,6 +25,8 @@ def copy_history(data: ClusterData, resource: str) -> dict[str, list[Copy]]:
     """Return the successive states of each node's copy; none if the resource is not known to replicate."""
     if resource not in replicated_resources(data):
         return {}
+    from ha_report.copies.witnesses import readings_of  # noqa: PLC0415 - only for replicas
+
     by_node = grouped((*_role_readings(data, resource), *readings_of(data, resource)), lambda reading: reading.node)
     return {node: _states_of(data, node, by_node[node]) for node in sorted(by_node)}
 

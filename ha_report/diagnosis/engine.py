@@ -5,13 +5,10 @@ A claim is a rule's finding before this selection. It is identified by its numbe
 
 from __future__ import annotations
 
-import pkgutil
 from collections.abc import Iterable
 from dataclasses import replace
-from importlib import import_module
 from typing import NamedTuple
 
-import ha_report.diagnosis.rules
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
@@ -24,10 +21,11 @@ from ha_report.diagnosis.claims.subjects import with_trouble_and_incidents
 from ha_report.diagnosis.findings.from_records import with_decision
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
+from ha_report.diagnosis.rule_loading import all_rules, rules_for
 from ha_report.history.last_state import has_outage
 from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import is_asked_for
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.results.finding import Finding, Topic
 from ha_report.troubles.model import TroubleKind
 
 
@@ -40,20 +38,9 @@ class Diagnosis(NamedTuple):
     ranks: dict[int, Rank]  # by claim number, for the kept claims, best first
 
 
-def _all_rules() -> tuple[Rule, ...]:
-    """Return the rules of all modules below `rules/`, by id.  The earlier rule wins a tie, so general rules and advice come last."""
-    package = ha_report.diagnosis.rules
-    modules = (module.name for module in pkgutil.walk_packages(package.__path__, f"{package.__name__}."))
-    declared = (value for name in modules for value in vars(import_module(name)).values() if isinstance(value, Rule))
-    return tuple(sorted(dict.fromkeys(declared), key=lambda rule: (rule.depth is Depth.ADVICE, rule.general, rule.id)))
-
-
-_RULES = _all_rules()
-
-
 def rules() -> tuple[Rule, ...]:
     """Return all rules."""
-    return _RULES
+    return all_rules()
 
 
 def findings_of(data: ClusterData, chosen: Incident | None = None) -> list[Finding]:
@@ -79,17 +66,19 @@ class _ClaimGraph:
 
     def __init__(self, data: ClusterData) -> None:
         self._data = data
-        self._rules = {rule.id: rule for rule in rules()}
+        self._rules = {rule.id: rule for rule in rules_for(data)}
         self._all: list[Finding] = []
         self._kept: dict[int, Finding] = {}
         self._edges: list[Edge] = []
 
     def run_rules(self) -> None:
         """Have the rules find the troubles and states, and decide the cause of each."""
-        for rule in rules():
+        for rule in self._rules.values():
             if not (rule.after_others or rule.last_resort):
                 self._add(rule(self._data))
-        self._add(finding for rule in rules() if rule.last_resort for finding in rule(self._data, self._all))
+        self._add(
+            finding for rule in self._rules.values() if rule.last_resort for finding in rule(self._data, self._all)
+        )
 
     def drop_redundant(self) -> None:
         """Keep the best claim on each failure, obstacle and message."""
@@ -103,7 +92,7 @@ class _ClaimGraph:
 
     def explain_the_rest(self) -> None:
         """Run the rules that look at what no claim explains."""
-        for rule in rules():
+        for rule in self._rules.values():
             if rule.after_others:
                 self._add(rule(self._data, list(self._kept.values())))
 

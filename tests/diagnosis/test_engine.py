@@ -36,7 +36,7 @@ def diagnosed_with(monkeypatch, data, *findings):
     """Return what the engine makes of `findings`, as if rules had made them."""
     rows = {rule.id: rule for rule in rules()}
     made = [rows[finding.rule]._replace(find=lambda *_, finding=finding: iter([finding])) for finding in findings]
-    monkeypatch.setattr(engine, "rules", lambda: tuple(made))
+    monkeypatch.setattr(engine, "rules_for", lambda _data: tuple(made))
     return [finding._replace(claim=Claim(), parts=()) for finding in findings_of(data)]
 
 

@@ -7,7 +7,6 @@ from ha_report.diagnosis.causes.node_causes import node_causes
 from ha_report.diagnosis.causes.preceding_events import failure_before, preceding_job_cause
 from ha_report.diagnosis.causes.probed_causes import probed_causes
 from ha_report.diagnosis.causes.quotations import Testimony, is_service_reason, testimony_of
-from ha_report.diagnosis.causes.row_causes import row_cause
 from ha_report.diagnosis.causes.service_endings import signal_cause
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.causes.symptom_search import symptom_for
@@ -89,7 +88,12 @@ def _offers(
         from ha_report.diagnosis.causes import vendor_causes  # noqa: PLC0415 - only for SAP and databases
 
         match = vendor_causes.deciding_symptom(data, trouble, match)
-    row, candidates = row_cause(data, trouble, match, result, nodes) if match else (None, [])
+    row: Cause | None = None
+    candidates: list[Cause] = []
+    if match:
+        from ha_report.diagnosis.causes.row_causes import row_cause  # noqa: PLC0415 - it loads the rows' probes
+
+        row, candidates = row_cause(data, trouble, match, result, nodes)
     said = testimony_of(data, trouble, row or result)
     of_instance: list[Cause] = []
     if is_vendor_instance:

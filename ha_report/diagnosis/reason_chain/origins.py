@@ -13,7 +13,6 @@ from ha_report.diagnosis.advice.resources import reprobe_command
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, reason_for_attribute_value
-from ha_report.diagnosis.reason_chain.blocked_connections import blocked_quorum_server_reasons
 from ha_report.diagnosis.reason_chain.changes import last_change, last_promotion_us
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure, remedies
 from ha_report.facts.all_facts import facts_of, facts_of_resource
@@ -176,6 +175,8 @@ def missing_vote_reasons(data: ClusterData) -> Iterator[Reason]:
 
 def why_no_device_vote(data: ClusterData) -> Iterator[Reason]:
     """Yield the firewall rules that cut off the quorum server, and then what corosync-qdevice reports."""
+    from ha_report.diagnosis.reason_chain.blocked_connections import blocked_quorum_server_reasons  # noqa: PLC0415
+
     yield from (with_origins(data, reason) for reason in merge_across_nodes(blocked_quorum_server_reasons(data)))
     yield from daemon_problem_reasons(data, "corosync-qdevice", 0)
 

@@ -6,6 +6,7 @@ import pytest
 
 from ha_report.content.summary.headline import verdict_of
 from ha_report.diagnosis.engine import findings_of, rules
+from ha_report.diagnosis.rule_loading import rules_for
 from ha_report.history.service_state import service_state
 from tests.support.all_cases import each_case
 from tests.support.cluster_data import DATA, copied, data_of, diagnosed, diagnosed_copy, errors, without_one_line
@@ -36,6 +37,12 @@ def test_what_a_rule_is_for_is_recognised(case):
 @each_case(map(case_name, NEAR_MISSES))
 def test_what_only_looks_like_it_is_not(case):
     assert subject_of(case.name) not in {finding.rule for finding in case.findings}
+
+
+@each_case(map(case_name, POSITIVE + NEAR_MISSES))
+def test_a_rule_that_is_not_loaded_would_find_nothing(case):
+    skipped = set(rules()) - set(rules_for(case.data))
+    assert [rule.id for rule in skipped if any(rule(case.data))] == []
 
 
 @for_each(POSITIVE, name_of)
