@@ -17,6 +17,7 @@ from ha_report.files.sudo_arguments import FILE_UTILITIES
 from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.lines.message_form import clause_of
 from ha_report.logs.reader.jobs import (
+    UnitJob,
     cron_job_in,
     finished_unit_in,
     may_report_job,
@@ -179,16 +180,22 @@ def program_stem(name: str) -> str:
     return name.partition("@")[0].partition(".")[0]
 
 
+def unit_job_clause(job: UnitJob) -> Phrase:
+    """Say what systemd did with a unit."""
+    if job.verb == "Stopping":
+        return Phrase("{name} was stopped", name=job.unit)
+    if job.verb == "Reloading":
+        return Phrase("{name} was reloaded", name=job.unit)
+    return Phrase("{name} started", name=job.unit)
+
+
 def _activity_started_by(message: LogMessage) -> Activity | None:
     """Return the activity that begins with a message."""
     program, (_, words), time_us = message.program or "", message.line_texts[0], message.second_us
     texts = [(words, message.source)]
     if (job := unit_job_in(message)) and job.verb != "Reloading" and job.unit.endswith(".service"):
-        if job.verb == "Stopping":
-            return Activity(job.unit, Phrase("{name} was stopped", name=job.unit), time_us, texts, is_stop=True)
-        return Activity(
-            job.unit, Phrase("{name} started", name=job.unit), time_us, texts, is_job=job.verb == "Starting"
-        )
+        clause = unit_job_clause(job)
+        return Activity(job.unit, clause, time_us, texts, is_stop=job.verb == "Stopping", is_job=job.verb == "Starting")
     if cron_job := cron_job_in(message):
         name = posixpath.basename([*_SCRIPT.findall(cron_job.command), *cron_job.command.split(), program][0])
         return Activity(name, Phrase("the cron job {name} ran", name=name), time_us, texts)

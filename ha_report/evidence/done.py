@@ -10,6 +10,7 @@ from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
 from ha_report.cluster.operations.folded_failures import failures_between
 from ha_report.cluster.time_tolerances import RECENT_CHANGE, RECENT_COMMAND, START_MESSAGES_END, TROUBLE_ONSET
+from ha_report.evidence.activities import unit_job_clause
 from ha_report.evidence.clues import ranked
 from ha_report.evidence.used_things import UsedThings, used_things
 from ha_report.evidence.voice import voice_of_resource
@@ -130,8 +131,4 @@ def _sentence_of(message: LogMessage) -> Phrase | None:
     job = unit_job_in(message)
     if job is None or job.unit.startswith(_OWN_UNITS):
         return None
-    if job.verb == "Stopping":
-        return Phrase("{name} was stopped", name=job.unit)
-    if job.verb == "Reloading":
-        return Phrase("{name} was reloaded", name=job.unit)
-    return Phrase("{name} started", name=job.unit)
+    return unit_job_clause(job)

@@ -60,6 +60,13 @@ class Tested(NamedTuple):
     is_chosen: bool
 
 
+class DaemonReports(NamedTuple):
+    """Identifies the trouble of a daemon's error, which is no fact."""
+
+    events: tuple[Event, ...]
+    named: tuple[tuple[str, str], ...] = ()  # values for the texts of its symptom
+
+
 class Claim(NamedTuple):
     """What a finding claims.  Its subject, time, confidence and proof are fields of the finding."""
 
@@ -74,13 +81,16 @@ class Claim(NamedTuple):
     facts: tuple[str, ...] = ()  # ids of the facts that it explains; its title states the first
     still_reported_by: str | None = None  # the daemon that repeats the error until the files end
     lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
+    awaits_fencing: bool = False  # a daemon hangs until a peer is fenced, so it follows that peer's loss
     is_live_warning: bool = False  # a running service still repeats an error at the end of the files
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     caused_by: int | None = None  # the index of the finding that it names as its cause
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
     basis: Basis | None = None  # None in a draft: its `Rule` then derives it from the depth and the confidence
     repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
-    trouble_id: str | Event | None = None  # the fact, or else the first report, of the trouble whose evidence it shows
+    trouble_id: str | DaemonReports | None = (
+        None  # the fact, or else the reports, of the trouble whose evidence it shows
+    )
     incidents: tuple[int, ...] = ()  # the incidents that it is about, as numbered without a window
 
     @property

@@ -14,6 +14,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import resource_location
 from ha_report.history.later_recovery import cluster_recovered_after
 from ha_report.history.run_intervals import run_intervals_of
+from ha_report.results.finding import DaemonReports
 from ha_report.times import microseconds
 from ha_report.troubles.model import NO_RESOURCE, TimeRange, Trouble, TroubleKind
 from ha_report.wording.phrases import format_time
@@ -103,9 +104,9 @@ def _fence_agent(data: ClusterData, device: str | None, lines: Iterable[Event]) 
 
 
 @per_cluster
-def trouble_of_daemon(data: ClusterData, report: Event) -> Trouble:
-    """Return the trouble of a daemon's death or error, given its first report."""
-    return trouble_of_reports(data, TroubleKind.DAEMON, [report], {})
+def trouble_of_daemon(data: ClusterData, reports: DaemonReports) -> Trouble:
+    """Return the trouble of a daemon's death or error."""
+    return trouble_of_reports(data, TroubleKind.DAEMON, reports.events, dict(reports.named))
 
 
 def trouble_of_reports(

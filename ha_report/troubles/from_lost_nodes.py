@@ -51,8 +51,8 @@ def trouble_of_episode(data: ClusterData, episode: Episode) -> NodeTrouble:
 
 @per_cluster
 def trouble_of_boot(_data: ClusterData, end: BootEnd) -> NodeTrouble:
-    """Return the trouble of a machine that went down before a boot."""
-    period = TimeRange(end.time_us, end.boot.time_us)
+    """Return the trouble of a machine that went down before a boot.  Its period is the machine's last moments."""
+    period = TimeRange(end.time_us - LINK_DETECTION_TIME, end.time_us)
     return NodeTrouble(
         TroubleKind.LOST_NODE, NO_RESOURCE, end.boot.node, end.time_us, period, boot_end=end, request=end.request
     )

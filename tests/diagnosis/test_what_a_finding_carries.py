@@ -12,6 +12,8 @@ from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
 from ha_report.diagnosis.engine import findings_of
 from ha_report.evidence.gather import LazyEvidence, evidence_on
+from ha_report.incidents.account.fault import is_about_fault
+from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Basis
 from ha_report.troubles.by_fact import trouble_with_id
 from ha_report.troubles.model import TroubleKind
@@ -132,6 +134,54 @@ def test_an_error_without_facts_does_not_join_the_incident_beside_it(tmp_path):
     with data_of(tmp_path) as data:
         incidents = {finding.rule: finding.claim.incidents for finding in findings_of(data)}
     assert (incidents["service-died"], incidents["unexplained-errors"]) == ((1,), ())
+
+
+def write_status(folder, *rows):
+    head = ("Last updated: Sun May  4 10:01:00 2025", "Current DC: red - partition with quorum", "Online: [ red blue ]")
+    (folder / "status.txt").write_text("\n".join((*head, "Full list of resources:", *rows, "")))
+
+
+def incidents_of_rule(folder, rule):
+    with data_of(folder) as data:
+        return [finding.claim.incidents for finding in findings_of(data) if finding.rule == rule]
+
+
+def test_a_pending_start_belongs_to_the_outage_that_it_is_to_end(tmp_path):
+    write_status(tmp_path, " ledger (ocf::heartbeat:Dummy): Starting red")
+    request = "pacemaker-controld[9]: notice: Requesting local execution of start operation for ledger on red"
+    first_finding(tmp_path, STARTED, DIED, RESULT.format("stop", "ok"), request)
+    assert incidents_of_rule(tmp_path, "start-pending") == [(1,)]
+
+
+def test_a_split_brain_of_drbd_belongs_to_the_outage_of_its_resource(tmp_path):
+    write_status(
+        tmp_path,
+        " ledger (ocf::heartbeat:Filesystem): Stopped",
+        " Master/Slave Set: mirror-clone [mirror]",
+        "     mirror (ocf::linbit:drbd): Slave red",
+        "     mirror (ocf::linbit:drbd): Slave blue",
+        "Failed Resource Actions:",
+        "* ledger_start_0 on blue 'error' (1): call=8, status='complete', last-rc-change='Sun May  4 10:00:00 2025'",
+        "",
+        "red kernel: [90.000001] block drbd0: Split-Brain detected, dropping connection!",
+    )
+    assert incidents_of_rule(tmp_path, "lone-report") == [(1,)]
+
+
+def test_a_hung_lock_manager_belongs_to_the_loss_of_a_node_but_does_not_explain_it(tmp_path):
+    request = "stonith-ng[7]: notice: Client crmd.9.00000000 wants to fence (reboot) 'blue' with device '(any)'"
+    first_finding(tmp_path, TO_BE_FENCED[-1], request, "dlm_controld[3]: 90 fence request 2 no actor")
+    with data_of(tmp_path) as data:
+        [hung] = [finding for finding in findings_of(data) if finding.rule == "daemon-error"]
+        [incident] = incidents_about(data, hung)
+        assert not is_about_fault(data, incident, hung)
+
+
+def test_a_daemon_error_has_one_trouble_for_the_decision_and_the_report(tmp_path):
+    first_finding(tmp_path, "sbd[4]: error: Cannot open watchdog device: /dev/watchdog")
+    with data_of(tmp_path) as data:
+        assert with_evidence(data, findings_of(data))[0].observed
+        assert sum(isinstance(value, LazyEvidence) for value in data.cache.values()) == 1
 
 
 def test_the_report_shows_the_evidence_that_the_decision_read():

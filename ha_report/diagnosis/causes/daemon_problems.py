@@ -40,6 +40,7 @@ _PROBLEM_KINDS = ("unexplained", "daemon-warning")
 _NO_DIGITS = str.maketrans("", "", "0123456789")
 _SERVANT = lazy_compile(r"\s*(/\S+?):\s")
 _LOW_LEVEL = lazy_compile(r"\b(?:info|debug|trace)\b")
+_DLM_WAIT_SYMPTOMS = ("dlm-fencing-failed", "dlm-space-waits")  # messages of dlm_controld
 _MAX_PROBLEMS = 20  # problems of one kind on one node; a crafted log names thousands of nodes
 
 
@@ -64,6 +65,11 @@ class DaemonProblem(NamedTuple):
         if self.symptom.lasting and self.first_us == self.last_us:
             return "warning"
         return self.symptom.severity
+
+    @property
+    def awaits_fencing(self) -> bool:
+        """Say whether the daemon hangs until a peer is fenced."""
+        return self.symptom.id in _DLM_WAIT_SYMPTOMS
 
     @property
     def last_us(self) -> int | None:

@@ -61,7 +61,8 @@ def _facts_of_claim(data: ClusterData, finding: Finding, rule: Rule) -> Iterator
     lines = (Source(line.file, line.line) for line in finding.evidence)
     yield [fact_id for line in lines if (fact_id := _facts_by_line(data).get(line))]
     if rule.concerns:
-        yield [fact.id for fact in rule.concerns(data, finding)][-1:]
+        concerned = (fact.id for fact in rule.concerns(data, finding))
+        yield [fact_id for fact_id in concerned if fact_id in _positions_by_fact(data)][-1:]
 
 
 @per_window

@@ -24,9 +24,10 @@ def state_of_resources(data: ClusterData, finding: Finding) -> Iterator[Fact]:
     return (fact for fact in outages if fact.resource and family_of(data, fact.resource) in families)
 
 
-def last_outage(data: ClusterData, finding: Finding) -> list[Fact]:
-    """Return the outage that a pending start is to end."""
-    return facts_of_resource(data, finding.resource, *OUTAGES)[-1:] if finding.resource else []
+def unended_outages(data: ClusterData, finding: Finding) -> list[Fact]:
+    """Return the outages that a pending start is to end."""
+    outages = facts_of_resource(data, finding.resource, *OUTAGES) if finding.resource else []
+    return [fact for fact in outages if finding.time is None or fact.span[1] >= microseconds(finding.time)]
 
 
 def state_of_nodes(data: ClusterData, finding: Finding) -> Iterator[Fact]:
@@ -59,6 +60,13 @@ def open_fencing(data: ClusterData, finding: Finding) -> Iterator[Fact]:
     for last in facts_of_node(data, finding.node, FactKind.FENCING_REQUESTED, FactKind.FENCED)[-1:]:
         if last.kind is FactKind.FENCING_REQUESTED and order_of(last) <= microseconds(finding.time):
             yield last
+
+
+def awaited_fencing(data: ClusterData, finding: Finding) -> list[Fact]:
+    """Return the open request to fence a peer of a finding's node.  With several, it is not known which is meant."""
+    peers = {fact.node for fact in facts_of(data, FactKind.FENCING_REQUESTED)} - {finding.node}
+    requests = [fact for peer in peers for fact in open_fencing(data, finding._replace(node=peer))]
+    return requests if len(requests) == 1 else []
 
 
 def _holding(data: ClusterData, finding: Finding, *kinds: FactKind) -> list[Fact]:

@@ -111,6 +111,8 @@ def _indexed_troubles(data: ClusterData, number: int | None) -> tuple[list[Fact]
 
 def can_explain(finding: Finding, trouble: Fact) -> bool:
     """Say whether a finding can give a trouble's cause.  One on a refused start or a fencing may only mention it."""
+    if finding.claim.awaits_fencing and trouble.kind in _LOSSES_OF_CONTACT:
+        return False
     if finding.claim.topic is Topic.HELD_BACK:
         if trouble.kind is FactKind.NO_QUORUM:
             return trouble.lasts and (finding.claim.includes_quorum or trouble.id in finding.claim.stated)

@@ -20,12 +20,13 @@ from ha_report.diagnosis.causes.deciding_line import concurrent_error
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.pasted_lines import named_resources
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
-from ha_report.diagnosis.findings.concerned_facts import state_of_nodes
+from ha_report.diagnosis.findings.concerned_facts import awaited_fencing, state_of_nodes
 from ha_report.diagnosis.findings.fact_sentences import end_parts
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import online_clause
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.facts.model import Fact
 from ha_report.facts.of_nodes import absent_facts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.absences import absence_at
@@ -35,12 +36,11 @@ from ha_report.history.remaining_effects import membership_after, rejoined_after
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Basis, Claim, DaemonReports, Finding, Part, Topic
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-from ha_report.troubles import from_failures
 from ha_report.troubles.from_failures import trouble_of_daemon
-from ha_report.troubles.model import TroubleKind
+from ha_report.troubles.model import Trouble
 
 _MAX_QUOTED = 4  # lines of each problem
 _FEWEST_REPORTS = 3  # of a problem that counts as repeated
@@ -50,7 +50,13 @@ _TIMEOUT = lazy_compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
 _MAX_SEARCHED_LINES = 400  # lines from the beginning of a file in which the output of sbd is looked for
 
 
-@rule("daemon-error", topic=Topic.MESSAGE, concerns=state_of_nodes)
+def _concerned_facts(data: ClusterData, finding: Finding) -> Iterator[Fact]:
+    yield from state_of_nodes(data, finding)
+    if finding.claim.awaits_fencing:
+        yield from awaited_fencing(data, finding)
+
+
+@rule("daemon-error", topic=Topic.MESSAGE, concerns=_concerned_facts)
 def daemon_error(data: ClusterData) -> Iterator[Finding]:
     """Say that a cluster daemon failed to start, exited or has a fault, why, and what is down as a result.
 
@@ -106,23 +112,23 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, ove
     names = {"node": node, "writer": first.program or ""}
     names |= problem.names
     symptom_match = FoundSymptom(symptom, problem.names, agent_known=True, message=first.text)
-    card = (
-        card_fault(data, trouble_of_daemon(data, first), problem.node, problem.first_us)
-        if symptom.needs_network
-        else None
-    )
+    proof = (*problem.events[:_MAX_QUOTED], problem.events[-1], *problem.consequences[:_MAX_QUOTED], problem.restarted)
+    evidence = quotes(data, proof)
+    if watchdog := _watchdog_clause_and_line(data, problem):
+        names["watchdog"] = watchdog[0]
+        evidence += watchdog[1:]
+    reports = DaemonReports(problem.events[:_MAX_QUOTED], tuple(names.items()))
+    trouble = trouble_of_daemon(data, reports)
+    card = card_fault(data, trouble, problem.node) if symptom.needs_network else None
     parts = []
     if card:
         sentence = Phrase(
             "The kernel on {node|the node} reports a likely cause: {fault}.", node=problem.node, fault=card.fault
         )
         parts.append(Part(Aspect.CAUSE, sentence, card.lines))
-    concurrent_errors = [] if symptom_match.confidence == CERTAIN else [*_concurrent_error_parts(data, problem)]
-    proof = (*problem.events[:_MAX_QUOTED], problem.events[-1], *problem.consequences[:_MAX_QUOTED], problem.restarted)
-    evidence = quotes(data, proof)
-    if watchdog := _watchdog_clause_and_line(data, problem):
-        names["watchdog"] = watchdog[0]
-        evidence += watchdog[1:]
+    concurrent_errors = (
+        [] if symptom_match.confidence == CERTAIN else [*_concurrent_error_parts(data, trouble, problem)]
+    )
     offer = Cause(kind=CauseKind.RULE, basis=Basis.NONE, confidence=symptom_match.confidence, clause="")
     draft = Finding(
         severity=problem.severity,
@@ -131,14 +137,14 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, ove
         resource=problem.names.get("resource"),
         claim=Claim(
             over_us=over_us,
-            trouble_id=first if problem.severity == "error" else None,
+            awaits_fencing=problem.awaits_fencing,
+            trouble_id=reports if problem.severity == "error" else None,
             resources=tuple(named_resources(data) & set(problem.names.values())),
             still_reported_by=first.program if over_us is None and _is_still_reported(data, problem) else None,
         ),
         time=utc(problem.first_us),
         evidence=evidence,
     )
-    trouble = from_failures.trouble_of_reports(data, TroubleKind.DAEMON, problem.events[:_MAX_QUOTED], names)
     first_steps = (
         Phrase("Start with the error of {program} on {node}.", program=error.speaker, node=names["node"])
         for error in concurrent_errors
@@ -159,11 +165,9 @@ def _is_still_reported(data: ClusterData, problem: DaemonProblem) -> bool:
     return end_us - times[-1] <= pause_us + ONE_GATHERING
 
 
-def _concurrent_error_parts(data: ClusterData, problem: DaemonProblem) -> Iterator[Part]:
+def _concurrent_error_parts(data: ClusterData, trouble: Trouble, problem: DaemonProblem) -> Iterator[Part]:
     """Yield another program's error that began and ended together with the problem."""
-    if line := concurrent_error(
-        data, trouble_of_daemon(data, problem.events[0]), problem.node, problem.first_us, problem.last_us
-    ):
+    if line := concurrent_error(data, trouble, problem.node, problem.first_us, problem.last_us):
         words = {"program": line.speaker, "words": line.words}
         sentence = Phrase("Between the first and the last report, {program} logged: {words}.", **words)
         yield Part(Aspect.SAID, sentence, quotes(data, [line.source]), line.speaker, line.words)

@@ -41,7 +41,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.remaining_effects import rejoined_after_boot
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER_DAEMONS
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, DaemonReports, Finding, Part
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 from ha_report.troubles.from_failures import trouble_of_daemon
@@ -143,7 +143,7 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
         remedy=remedy,
         claim=Claim(over_us=rejoined_after_boot(data, node, events[-1].time_us), facts=ids_of(*deaths, *effects)),
     )
-    trouble = trouble_of_daemon(data, first)
+    trouble = trouble_of_daemon(data, DaemonReports((first,)))
     return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, deaths[-1])))
 
 

@@ -43,7 +43,6 @@ from ha_report.wording.phrases import listed
 
 _LOCK_MANAGERS = ("controld",)
 _DLM_CLIENTS = ("clvmd", "o2cb", "lvmlockd")
-_DLM_WAIT_SYMPTOMS = ("dlm-fencing-failed", "dlm-space-waits")  # messages of dlm_controld
 _DLM_FENCING_SYMPTOM = "dlm-needs-fencing"
 
 
@@ -54,7 +53,7 @@ def lock_manager_findings(data: ClusterData, no_device_evidence: tuple[Evidence,
         for failure in failures(data)
         if failure.agent_type in _LOCK_MANAGERS and _requires_fencing(data, failure)
     ]
-    waiting = [problem for problem in daemon_problems(data) if problem.symptom.id in _DLM_WAIT_SYMPTOMS]
+    waiting = [problem for problem in daemon_problems(data) if problem.awaits_fencing]
     refused = any(failure.rc == OcfRc.NOT_CONFIGURED and failure.operation == "start" for failure in failed)
     # Its agent has no other reason to refuse a start, if no configuration says otherwise.
     is_fencing_implied_off = refused and not (no_device_evidence or properties_of(data))

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import TRUE, properties_of, property_source
+from ha_report.cluster.config.lookups import TRUE, multi_node_resources, properties_of, property_source
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.advice import watch
@@ -13,7 +13,7 @@ from ha_report.diagnosis.findings.from_records import decided_finding
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.history.last_state import is_down_now
-from ha_report.incidents.resource_downtime import downtime_rows
+from ha_report.incidents.resource_downtime import outage_periods
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import WHAT_LED_TO_IT, Basis, Claim, Finding
@@ -24,9 +24,9 @@ from ha_report.wording.phrases import abbreviated_list, listed
 
 def down_since_us(data: ClusterData, names: Sequence[str]) -> int | None:
     """Return when the first of the resources stopped; None if no log shows it."""
-    return min(
-        (gap.begin_us for gap in downtime_rows(data) if gap.end_us is None and gap.resource in names), default=None
-    )
+    uncloned = (name for name in names if name not in multi_node_resources(data))
+    periods = (period for name in uncloned for period in outage_periods(data).get(name, ()))
+    return min((period.begin_us for period in periods if period.is_downtime and period.end_us is None), default=None)
 
 
 def not_started_finding(

@@ -17,10 +17,11 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.pasted_lines import is_at_the_end
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.claim_subjects import has_only_notices
-from ha_report.diagnosis.findings.concerned_facts import open_fencing
+from ha_report.diagnosis.findings.concerned_facts import open_fencing, state_of_drbd
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.facts.model import Fact
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.later_recovery import (
     cluster_recovered_after,
@@ -55,7 +56,14 @@ _PLACEHOLDER_FIELDS = (
 _LEFTOVER = lazy_compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
-@rule("lone-report", after_others=True, concerns=open_fencing)
+def _concerned_facts(data: ClusterData, finding: Finding) -> Iterator[Fact]:
+    quoted = {(line.file, line.line) for line in finding.evidence}
+    if any((event.file, event.line) in quoted for event in events_of(data, "drbd-split-brain")):
+        return state_of_drbd(data, finding)
+    return open_fencing(data, finding)
+
+
+@rule("lone-report", after_others=True, concerns=_concerned_facts)
 def lone_report(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say what the most serious message in a log means, if no other rule finds a cause and no recovery follows it."""
     is_alone = has_only_notices(data, findings)

@@ -16,7 +16,7 @@ from ha_report.facts.episodes import Episode, episodes, quorum_lost_in
 from ha_report.facts.model import Fact
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Claim, Finding
+from ha_report.results.finding import Claim, DaemonReports, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles.from_lost_nodes import trouble_of_episode
@@ -66,7 +66,7 @@ def _cut_off_finding(data: ClusterData, node: str, lost: list[Episode], quorum: 
     )
     draft = Finding(
         node=name_if_known(node),
-        claim=Claim(includes_quorum=True, facts=ids_of(quorum), trouble_id=reports[0]),
+        claim=Claim(includes_quorum=True, facts=ids_of(quorum), trouble_id=DaemonReports((reports[0],))),
         time=utc(first.time_us),
         evidence=quotes(data, [*faults[:1], *first.proof[:2], *reports, *quorum.sources[:1]]),
         remedy=(

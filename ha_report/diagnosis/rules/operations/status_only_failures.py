@@ -16,7 +16,7 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, diagnostic_steps, set_failure_timeout, watch
-from ha_report.diagnosis.findings.concerned_facts import last_outage, state_of_resources
+from ha_report.diagnosis.findings.concerned_facts import state_of_resources, unended_outages
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.all_facts import facts_of_resource
@@ -33,7 +33,7 @@ from ha_report.wording.phrases import listed
 _LINES_SEARCHED_AFTER_START = 400
 
 
-@rule("start-pending", depth=Depth.STATE, concerns=last_outage)
+@rule("start-pending", depth=Depth.STATE, concerns=unended_outages)
 def start_pending(data: ClusterData) -> Iterator[Finding]:
     """Say that a start has been running for some time, and had not ended when the last status was taken."""
     for start, length_us in starts_under_way(data):
