@@ -6,7 +6,6 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
-from ha_report.facts.effects import TRANSFERS
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.results.finding import Basis, Finding
@@ -108,7 +107,7 @@ def _without_restated(links: Sequence[AccountLink]) -> list[AccountLink]:
     """Leave out a state at the end of the files that an earlier link already shows."""
     ongoing = {fact for link in links if link.holds and link.time.time_us for fact in link.statement.facts}
     outages = {link.label for link in links if link.is_outage and link.role is LinkRole.FAULT}
-    if any(link.kind in TRANSFERS for link in links):  # it ran in between
+    if any(link.is_transfer for link in links):  # it ran in between
         outages.clear()
 
     def is_restated(link: AccountLink) -> bool:

@@ -5,7 +5,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.facts.effects import OUTAGES
+from ha_report.facts.effects import OUTAGES, TRANSFERS
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds
 from ha_report.results.finding import Finding
@@ -44,6 +44,11 @@ class AccountLink(NamedTuple):
     def is_outage(self) -> bool:
         """Whether it tells that a resource was, or may have been, out of service."""
         return self.kind in OUTAGES
+
+    @property
+    def is_transfer(self) -> bool:
+        """Whether it tells that a resource was moved or restarted."""
+        return self.kind in TRANSFERS
 
 
 class ExplainedLink(NamedTuple):
