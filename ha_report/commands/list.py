@@ -11,11 +11,12 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
-from ha_report.content.incident_list.availability import availability_of, covered_period
+from ha_report.content.incident_list.availability import availability_of
 from ha_report.content.incident_list.entries import incident_entries, planned_entries
 from ha_report.content.replication import gap_entries
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.their_findings import findings_by_number
+from ha_report.incidents.unseen_time import covered_period
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN

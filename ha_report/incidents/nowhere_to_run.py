@@ -82,6 +82,8 @@ def _obstacle_statement(data: ClusterData, fact: Fact) -> Statement:
         made = describe_start([change], time_formatter(data))
     else:
         made = describe_start([fact], time_formatter(data))
+    if fact.kind is FactKind.STANDBY and not fact.lasts and fact.id not in made.facts:
+        return made._replace(text=Phrase("{node} was still in standby ({why})", node=fact.node, why=made.text))
     if fact.detail and fact.detail.startswith("cli-ban-"):
         return made._replace(
             text=Phrase("{what}; a manual move or ban stays in force until it is cleared", what=made.text)

@@ -54,12 +54,13 @@ def account_row(link: AccountLink, clock: TimeFormatter) -> AccountRow:
 
 
 def main_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
-    """Shorten an account.  Its outcome stays longest, then the first link of each role, then the second."""
-    earlier = Counter[LinkRole]()
+    """Shorten an account.  Its outcome stays longest, then the decisive or first link of each role, and so on."""
+    earlier = Counter[LinkRole](link.role for link in links if link.is_decisive)
     weights = []
     for link in links:
-        weights.append((link.brief is None, earlier[link.role], _ROLES_BY_WEIGHT.index(link.role)))
-        earlier[link.role] += 1
+        turn = 0 if link.is_decisive else earlier[link.role]
+        weights.append((link.brief is None, turn, _ROLES_BY_WEIGHT.index(link.role)))
+        earlier[link.role] += not link.is_decisive
     kept = sorted(range(len(links)), key=weights.__getitem__)[:most]
     return [links[index] for index in sorted(kept)]
 

@@ -5,8 +5,9 @@ from collections import Counter
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES
-from ha_report.content.incident_list.availability import availability_of, covered_period
+from ha_report.content.incident_list.availability import availability_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
+from ha_report.incidents.unseen_time import covered_period
 from ha_report.times import SECOND, utc
 
 SLACK_S = 3

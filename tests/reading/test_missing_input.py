@@ -69,8 +69,11 @@ def test_a_file_that_people_remove_for_privacy_is_named_and_no_problem(tmp_path)
 @pytest.mark.parametrize(
     ("log", "words"),
     [
-        ("", "no failure is listed, but no log for this period was read"),
-        ("Nov 23 02:01:35 node02 cron[7]: tick\n", "no failure is listed, but no log for this period was read"),
+        ("", "no failure is listed, but the files have no cluster messages from this period"),
+        (
+            "Nov 23 02:01:35 node02 cron[7]: tick\n",
+            "no failure is listed, but the files have no cluster messages from this period",
+        ),
         (RESULT.replace("error ([findif] failed)", "ok").replace("rc=1", "rc=0"), "nothing failed in this period"),
     ],
 )

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Sequence
 
-from ha_report.cluster.cluster_data import ClusterData, Window
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import facts_during
@@ -14,20 +14,7 @@ from ha_report.incidents.client_services import service_of, services_of
 from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.incidents.service_downtime import service_outages, services_without_downtime
 from ha_report.incidents.unseen_time import unseen_us
-from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from reports.incident_list.model import ServiceAvailability
-
-
-def covered_period(data: ClusterData, asked: Window) -> tuple[int, int] | None:
-    """Return the part of `asked` from the first line of the logs to the end of the files; None without logs."""
-    # The tails of the services' own logs may reach back before the period that was gathered.
-    logs = (entry for entry in data.inputs if entry.is_log and not entry.path.endswith(SERVICE_LOGS_FILE))
-    begins = [entry.first_time_us for entry in logs if entry.first_time_us]
-    first_us, last_us = data.window_us
-    if not begins or first_us is None or last_us is None:
-        return None
-    begin_us, end_us = max(min(begins), asked.begin_us or first_us), min(last_us, asked.end_us or last_us)
-    return (begin_us, end_us) if begin_us < end_us else None
 
 
 def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceAvailability]:

@@ -14,6 +14,7 @@ from ha_report.facts.model import FactKind
 from ha_report.history.last_state import stopped_everywhere
 from ha_report.history.periods import history_of
 from ha_report.history.service_state import ServiceState
+from ha_report.incidents.unseen_time import covered_period
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.results.finding import Aspect, Finding, Topic
 from ha_report.times import local
@@ -121,7 +122,9 @@ def _healthy_sentence(data: ClusterData, findings: Sequence[Finding], counts: st
         return counts
     if has_logs(data):
         return Phrase("{counts}; nothing failed in this period", counts=counts)
-    return Phrase("{counts}; no failure is listed, but no log for this period was read", counts=counts)
+    return Phrase(
+        "{counts}; no failure is listed, but the files have no cluster messages from this period", counts=counts
+    )
 
 
 def _short_explanation(finding: Finding) -> str:
@@ -141,7 +144,7 @@ def has_logs(data: ClusterData) -> bool:
 
 def coverage_sentences(data: ClusterData, files_read: Sequence[InputFile]) -> Iterator[str]:
     """Yield which nodes and times the files cover, which shows how far "no failure" can be trusted."""
-    begin, end = data.window_us
+    begin, end = covered_period(data, data.asked) or data.window_us
     names = {entry.node for entry in files_read if entry.node}
     nodes = sorted(names & {node.name for node in data.nodes} or names)  # not the name of an archive
     if not data.event_rows and any(entry.is_log and entry.first_time_us for entry in files_read):

@@ -46,7 +46,7 @@ _FACT_KINDS_BY_TROUBLE = {
 
 UNKNOWN_STATE = Phrase("Current state not known")
 NOTHING_FAILED = Phrase("nothing failed in this period")
-NO_FAILURE_LISTED = Phrase("no failure is listed, but no log for this period was read")
+NO_FAILURE_LISTED = Phrase("no failure is listed, but the files have no cluster messages from this period")
 
 
 def state_lines_of(

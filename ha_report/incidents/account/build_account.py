@@ -51,6 +51,8 @@ def account_of(
     if obstacles and incident.lasts:  # these also say who put a node in standby
         consequences = [link for link in consequences if link.kind not in (FactKind.STANDBY, FactKind.MAINTENANCE)]
     lasting = [link for link in consequences if link.holds and link.kind not in OUTAGES]
+    if not any(link.holds for link in obstacles):  # what once held the service up may also be left behind
+        lasting = [link for link in lasting if link.kind is not FactKind.BANNED]
     consequences = [_as_obstacle(link, obstacles) for link in consequences]
     told = [*triggers, *lasting, *(link for link in consequences if link.kind is FactKind.NO_QUORUM)]
     others = [*_maintenance_links(data, incident), *_untold(obstacles, told), *repairs, *consequences]
@@ -140,7 +142,9 @@ def _obstacle_links(
             continue
         fact = fact_with_id(data, statement.facts[0])
         link = link_of(LinkRole.OBSTACLE, time, statement, [fact])
-        if fact.kind in OUTAGES:
+        if not holds and fact.kind is FactKind.BANNED and is_later(fact.time_us, troubles[0].link.time.time_us):
+            link = link._replace(time=fact.begin)
+        elif fact.kind in OUTAGES:
             link = link._replace(label=Phrase("Nowhere to run"), node=None)
         elif fact.kind is FactKind.CHANGED:
             link = link._replace(label=Phrase("Blocked by an earlier change"), node=None)

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, NODE_KINDS, TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -123,6 +124,8 @@ def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) 
     if course.obstacles and main and main.end and main.end.latest_us:
         for fact in _changes_before(data, incident, main.end.latest_us)[-_MAX_CHANGES:]:
             yield _action_link(data, LinkRole.REPAIR, [fact])
+    for fact in _fencing_repairs(data, incident)[-_MAX_CHANGES:]:
+        yield _action_link(data, LinkRole.REPAIR, [fact])
     for fact in incident.troubles:
         if fact.kind is FactKind.FENCING_CONFIRMED:
             yield _action_link(data, LinkRole.REPAIR, [fact])
@@ -138,7 +141,18 @@ def _ending_links(data: ClusterData, ending: Fact) -> Iterator[AccountLink]:
     role = LinkRole.REPAIR if is_action or is_lifted else LinkRole.RESPONSE
     if link := _action_link(data, role, [ending]) if is_action else _end_link(role, ending):
         text = Phrase("{what}, which let the service start again", what=link.statement.text)
-        yield link._replace(statement=link.statement._replace(text=text))
+        yield link._replace(statement=link.statement._replace(text=text), is_decisive=True)
+
+
+def _fencing_repairs(data: ClusterData, incident: Incident) -> list[Fact]:
+    """Return the changes to fence devices between a fencing that failed and one that worked."""
+    failed = next((fact for fact in incident.troubles if fact.kind is FactKind.FENCING_FAILED), None)
+    if failed is None or failed.time_us is None:
+        return []
+    fencings = (fact for fact in incident.troubles if fact.kind is FactKind.FENCED and fact.node == failed.node)
+    fenced_us = next((fact.time_us for fact in fencings if order_of(fact) > failed.time_us), None)
+    changes = facts_during(data, (failed.time_us, fenced_us), FactKind.CHANGED) if fenced_us else []
+    return [fact for fact in changes if fact.resource in fence_devices(data)]
 
 
 def _changes_before(data: ClusterData, incident: Incident, end_us: int) -> list[Fact]:

@@ -35,6 +35,7 @@ class AccountLink(NamedTuple):
     node: str | None = None
     holds: bool = False  # it is still wrong when the files end
     states_time: bool = False  # the statement has its own times
+    is_decisive: bool = False  # it let the service start again
     brief: str | None = None  # its words in a row of `list`
     downtime: Bounds = Bounds()  # of the outage that it ended
     title: str | None = None  # of the finding that explains it

@@ -29,7 +29,7 @@ def test_a_crash_a_forgotten_ban_and_a_move_have_their_roles():
     crash, stranded = map(roles_and_kinds, listed["incidents"])
     assert crash[:3] == [("fault", "absent"), ("response", "fenced"), ("response", "moved")]
     assert stranded == [
-        ("fault", "failed"), ("obstacle", "changed"), ("obstacle", "banned"),
+        ("fault", "failed"), ("obstacle", "banned"), ("obstacle", "changed"),
         ("repair", "changed"), ("response", "moved"), ("repair", "cleaned-up"),
     ]  # fmt: skip
     assert roles_and_kinds(listed["planned"][-1]) == [("trigger", "changed"), ("response", "moved")]
