@@ -52,8 +52,10 @@ def _without(spans: Iterable[SpanUs], removed: Iterable[SpanUs]) -> Iterator[Spa
 
 def covered_period(data: ClusterData, asked: Window) -> tuple[int, int] | None:
     """Return the part of `asked` from the first line of the logs to the end of the files; None without logs."""
-    # The tails of the services' own logs may reach back before the period that was gathered.
-    logs = (entry for entry in data.inputs if entry.is_log and not entry.path.endswith(SERVICE_LOGS_FILE))
+    # The tails of the services' own logs and of earlier boots may reach back before the period that was gathered.
+    logs = (
+        entry for entry in data.inputs if entry.is_log and not entry.path.endswith((SERVICE_LOGS_FILE, "boot_ends.txt"))
+    )
     begins = [entry.first_time_us for entry in logs if entry.first_time_us]
     first_us, last_us = data.window_us
     if not begins or first_us is None or last_us is None:
