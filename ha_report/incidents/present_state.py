@@ -10,7 +10,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.facts.effects import INTENDED_DOWNTIME
 from ha_report.facts.lasting_facts import ongoing_facts_of_services
-from ha_report.facts.model import FactKind
+from ha_report.facts.model import Fact, FactKind
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import current_away_periods, is_down_now, resource_location
 from ha_report.history.log_times import merge_spans
@@ -71,7 +71,7 @@ def _dated(data: ClusterData, outage: Outage) -> Outage:
 
 
 def _lasting_period(data: ClusterData, name: str) -> OutagePeriod | None:
-    """Return the period since a resource was last known to run, unless only the final status dates it."""
+    """Return the period since a resource was last known to run, unless only the end of the files dates it."""
     periods = outage_periods(data).get(name)
     if not periods or periods[-1].end_us is not None or periods[-1].fact.how in INTENDED_DOWNTIME:
         return None
@@ -80,9 +80,15 @@ def _lasting_period(data: ClusterData, name: str) -> OutagePeriod | None:
         if earlier.end_us != first.begin_us or earlier.fact.kind is first.fact.kind:
             break
         first = earlier
-    status = last_status(data)
-    is_only_shown = status and first.fact.how is None and first.fact.begin.latest_us == status.order_us
-    return None if is_only_shown else first
+    return None if _is_only_shown(data, first.fact) else first
+
+
+def _is_only_shown(data: ClusterData, outage: Fact) -> bool:
+    if outage.how is not None:
+        return False
+    if status := last_status(data):
+        return outage.begin.latest_us == status.order_us
+    return outage.kind is FactKind.DOWN and outage.begin == (None, data.window_us[1])
 
 
 def _recoveries(data: ClusterData) -> tuple[Recovery, ...]:
