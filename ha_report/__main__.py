@@ -9,6 +9,8 @@ import sys
 # With the default threshold of 700, the garbage collector rescans a million rows many times.  A small report never
 # reaches this threshold.
 GC_THRESHOLD = 300_000
+# These commands keep nearly all that they allocate, and end soon.  A collection takes 0.2 s.
+_REPORT_COMMANDS, _REPORT_GC_THRESHOLD = ("analyze", "show"), 2_000_000
 
 # Nothing here multiplies matrices; numpy's library for it would start a thread for each core, and they spin.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
@@ -38,7 +40,8 @@ def _exit_without_cleanup(statuses: list[int]) -> None:
 
 
 def _run() -> None:
-    gc.set_threshold(GC_THRESHOLD)
+    is_report = len(sys.argv) > 1 and sys.argv[1] in _REPORT_COMMANDS
+    gc.set_threshold(_REPORT_GC_THRESHOLD if is_report else GC_THRESHOLD)
     _treat_signals_as_interrupts()
     _start_unpacking(sys.argv[1:])
     # Imported here, so that Ctrl-C during the imports is handled.

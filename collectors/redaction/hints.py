@@ -33,6 +33,8 @@ _HINT_BY_LITERAL = {
     # sshd's "password for" counts only in SQL's assignment.  One hint for both makes the search a fifth faster than two.
     b"passw": rb"passw(?:%s|ord for [^\s=]+ *=)" % _anything_but(b"ord for "),
     b"assword for ": rb"[^p]assword for ",
+    # Hyperscan compares the last eight bytes first, and sshd's lines have those.
+    **{words + b"word ": words for words in (b"LibdbiPass", b"insecure-pass", b"set pass")},
     b"credential": b"credential" + _anything_but(b"s authenticated "),  # libqb, for each connection
     b"onnect(": rb"onnect\(" + _anything_but(b"/dev/shm/"),  # the same
     b"connect to ": rb"connect to \S+ [uU]",

@@ -16,6 +16,11 @@ from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.logs.lines.line_map import LineMap
 from ha_report.logs.lines.quotes import LineOffsets
 
+try:
+    from stringzilla import count
+except ImportError:  # it is in the extra `fast`
+    count = bytes.count
+
 PAGE_BYTES = 1 << 16  # bytes, and the rest of the last line
 LONGEST_LINE = 1 << 20  # bytes that are kept of a line
 _MAX_IN_MEMORY = 2 << 20  # bytes of an unpacked log; a larger one goes to a temporary file
@@ -188,7 +193,7 @@ def _pages_in(file: IO[bytes], read: ReadBytes, begin: int, first: int) -> Itera
         rest = b"\n" if text.endswith(b"\n") else file.readline(LONGEST_LINE)
         if not text.endswith(b"\n"):
             text += rest
-        length = text.count(b"\n") + (not text.endswith(b"\n"))
+        length = count(text, b"\n") + (not text.endswith(b"\n"))
         yield TextPage(read, begin, len(text), first, length)
         while rest and not rest.endswith(b"\n"):
             rest = file.readline(LONGEST_LINE)
