@@ -61,7 +61,7 @@ def python(*arguments):
 
 def _install(root: Path) -> Path:
     site = root.with_name(f"{root.name}-installed")
-    python("-m", "build", "--quiet", "--wheel", "--no-isolation", "--outdir", site, root)
+    python("-m", "build", "-qq", "--wheel", "--no-isolation", "--outdir", site, root)
     python("-m", "zipfile", "--extract", *site.glob("*.whl"), site)
     python("-m", "compileall", "-q", site)
     return site

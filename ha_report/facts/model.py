@@ -15,6 +15,8 @@ _Key = TypeVar("_Key")
 class FactKind(Enum):
     """What a fact states."""
 
+    __hash__ = object.__hash__  # that of Enum runs in Python, and facts are keys everywhere
+
     RAN = "ran"
     PROMOTED = "promoted"
     FAILED = "failed"

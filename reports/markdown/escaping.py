@@ -84,7 +84,9 @@ def escaped(text: str) -> str:
 def _escaped_words(text: str) -> Iterator[str]:
     """Yield the words of a text and their separators, each escaped or put in a code span."""
     for word in _SEPARATORS.split(text):
-        if word:
+        if word.isalnum() or word == " ":  # nearly all
+            yield word
+        elif word:
             if _NEEDS_CODE_SPAN.search(word):
                 yield code(word)
             else:

@@ -12,6 +12,7 @@ import pytest
 
 from ha_report import __version__, demo
 from ha_report.commands.main import COMMANDS, main
+from ha_report.diagnosis.rule_loading import NEEDS, rule_modules
 from tests.support.long_cases import first_is_quick
 
 pytestmark = pytest.mark.bulk
@@ -72,7 +73,8 @@ LATE = {
     "email.parser",
 }
 # A commit that raises a budget must say why.
-MOST_OWN_MODULES, MOST_EXPRESSIONS = 792, 650  # for a small report; each costs up to a millisecond
+MOST_OWN_MODULES, MOST_EXPRESSIONS = 763, 650  # for a small report; each costs up to a millisecond
+MOST_MODULES_OF_SHOW = 695
 COUNTED = """
 import json, re, sys
 compiled, compile = [], re._compile
@@ -83,6 +85,10 @@ try:
 finally:
     print(json.dumps([[*sys.modules], len(set(compiled))]))
 """
+
+
+def own_modules(modules):
+    return [name for name in modules if name.partition(".")[0] in ("ha_report", "parsers", "collectors", "reports")]
 
 
 @pytest.fixture(scope="module")
@@ -100,8 +106,17 @@ def test_a_small_report_loads_no_rare_library_and_compiles_few_expressions(small
 
 def test_a_small_report_stays_within_its_budget_of_modules(small_report):
     modules, _ = small_report
-    own = [name for name in modules if name.partition(".")[0] in ("ha_report", "parsers", "collectors", "reports")]
-    assert 100 < len(own) <= MOST_OWN_MODULES
+    assert 100 < len(own_modules(modules)) <= MOST_OWN_MODULES
+
+
+def test_a_small_show_loads_only_the_rules_that_its_input_needs():
+    command = [sys.executable, "-c", COUNTED, "show", demo.path("nic")]
+    modules, _ = json.loads(subprocess.run(command, check=True, capture_output=True).stdout.splitlines()[-1])
+    loaded = {name for name in rule_modules() if f"ha_report.diagnosis.rules.{name}" in modules}
+    assert "addresses.failed_starts" in loaded
+    assert {"nodes.lost_nodes", "fencing.fencing_failed", "operations.timeouts"} <= NEEDS.keys() - loaded
+    assert NEEDS.keys() <= set(rule_modules())
+    assert len(own_modules(modules)) <= MOST_MODULES_OF_SHOW
 
 
 def test_a_report_on_a_log_loads_no_scheduler_and_no_reader_of_documents(tmp_path):

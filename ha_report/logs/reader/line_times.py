@@ -203,13 +203,22 @@ class LineTimes:
         number, time_us = event
         if number > self.file.length:
             return self._zone
-        stamp = stamp_of(_head(self.file.line_of_event(number)))
-        if stamp is None:
-            return self._zone
-        ahead_s = round((stamp.second - time_us // SECOND % DAY_S) / _QUARTER_HOUR_S) * _QUARTER_HOUR_S % DAY_S
-        local_time = instant(time_us + ahead_s * SECOND)
-        is_behind_utc = stamp.day != (local_time.month, local_time.day) if stamp.day else ahead_s > DAY_S // 2
-        return timezone(timedelta(seconds=ahead_s - DAY_S if is_behind_utc and ahead_s else ahead_s))
+        head = _head(self.file.line_of_event(number))
+        if (clock := _SYSLOG_TIME.match(head)) and not head.startswith(":", clock.end("second")):
+            head = head[: clock.end("second")]  # the same for all events of a second
+        return _zone_of_head(head, time_us // SECOND) or self._zone
+
+
+@lru_cache(maxsize=1024)
+def _zone_of_head(head: str, time_s: int) -> timezone | None:
+    """Return the zone in which the head of a line shows a known time."""
+    stamp = stamp_of(head)
+    if stamp is None:
+        return None
+    ahead_s = round((stamp.second - time_s % DAY_S) / _QUARTER_HOUR_S) * _QUARTER_HOUR_S % DAY_S
+    local_time = instant((time_s + ahead_s) * SECOND)
+    is_behind_utc = stamp.day != (local_time.month, local_time.day) if stamp.day else ahead_s > DAY_S // 2
+    return timezone(timedelta(seconds=ahead_s - DAY_S if is_behind_utc and ahead_s else ahead_s))
 
 
 def overlaps(span: tuple[int, int], period: Window) -> bool:

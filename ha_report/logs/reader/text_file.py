@@ -64,6 +64,8 @@ class TextFile:
     link_target: "TextFile | None" = None  # the file to which it is a link
     is_text: bool = True
     offsets: LineOffsets = field(default_factory=LineOffsets)  # of its events
+    # Most lines that are asked for are on the page that was decoded last.
+    _last_page: TextPage | None = field(default=None, init=False, repr=False)
 
     @property
     def length(self) -> int:
@@ -77,14 +79,20 @@ class TextFile:
 
     def line(self, number: int) -> str:
         """Return a line, by its number from 1 to `length`; it is empty if no page has it."""
+        page = self._last_page
+        if page and 0 <= number - page.first < page.length:
+            return _lines_of(page)[number - page.first]
         page = self._page_at(number)
         index = number - page.first
         if 0 < index < page.length - 1:
+            self._last_page = page
             return _lines_of(page)[index]
         return _line_at_edge(page, index) if number in page.numbers else ""
 
     def line_of_event(self, number: int) -> str:
         """Like `line`, but without reading a whole page if the scanner has noted where the line begins."""
+        if self._last_page and number in self._last_page.numbers:
+            return self.line(number)
         begin, lines_before = self.offsets.before(number)
         if self.offsets.checkpoints and lines_before == number - 1:
             line, newline, _ = self._page_at(number).read(begin, _EDGE_BYTES).partition(b"\n")
