@@ -8,6 +8,7 @@ anchors of known messages; lnav indexes the logs and prints their errors.
 """
 
 import argparse
+import resource
 import shutil
 import tempfile
 from collections.abc import Sequence
@@ -34,7 +35,10 @@ def compare(table: Table, work: str, source: Path) -> None:
 
 
 def _medians(costs: Sequence[Cost]) -> str:
-    return f"{median(cost.seconds for cost in costs):.2f} s, {median(cost.megabytes for cost in costs):.0f} MB"
+    megabytes = median(cost.megabytes for cost in costs)
+    inherited = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * 1024 / MB  # a child starts with this peak
+    bound = "at most " if megabytes <= inherited else ""
+    return f"{median(cost.seconds for cost in costs):.2f} s, {bound}{megabytes:.0f} MB"
 
 
 def main() -> None:

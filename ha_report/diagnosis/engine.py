@@ -66,18 +66,19 @@ class _ClaimGraph:
 
     def __init__(self, data: ClusterData) -> None:
         self._data = data
-        self._rules = {rule.id: rule for rule in rules_for(data)}
+        self._rules_in_order = rules_for(data)
+        self._rules = {rule.id: rule for rule in self._rules_in_order}
         self._all: list[Finding] = []
         self._kept: dict[int, Finding] = {}
         self._edges: list[Edge] = []
 
     def run_rules(self) -> None:
         """Have the rules find the troubles and states, and decide the cause of each."""
-        for rule in self._rules.values():
+        for rule in self._rules_in_order:
             if not (rule.after_others or rule.last_resort):
                 self._add(rule(self._data))
         self._add(
-            finding for rule in self._rules.values() if rule.last_resort for finding in rule(self._data, self._all)
+            finding for rule in self._rules_in_order if rule.last_resort for finding in rule(self._data, self._all)
         )
 
     def drop_redundant(self) -> None:
@@ -92,7 +93,7 @@ class _ClaimGraph:
 
     def explain_the_rest(self) -> None:
         """Run the rules that look at what no claim explains."""
-        for rule in self._rules.values():
+        for rule in self._rules_in_order:
             if rule.after_others:
                 self._add(rule(self._data, list(self._kept.values())))
 
