@@ -121,10 +121,8 @@ def _effects_of_absence(data: ClusterData, absence: Fact) -> Iterator[Fact]:
         yield from _facts_begun_during(data, absence, FactKind.RAN_TWICE)
     if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
         stopped = _outages_begun_between(data, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
-        requested = (
-            outage for outage in stopped if outage.node == absence.node and outage.how == PeriodCause.REQUEST.value
-        )
-        yield from {outage.resource: outage for outage in requested}.values()
+        last_stops = {outage.resource: outage for outage in stopped if outage.node == absence.node}
+        yield from (outage for outage in last_stops.values() if outage.how == PeriodCause.REQUEST.value)
 
 
 def _effects_of_request(data: ClusterData, request: Fact) -> Iterator[Fact]:

@@ -6,9 +6,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
-from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
-from ha_report.facts.all_facts import facts_of, facts_of_resource
+from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
 from ha_report.facts.corrected_runs import corrected_run_intervals
 from ha_report.facts.effects import INTENDED_DOWNTIME
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -68,7 +68,6 @@ def _periods_of(
     """Yield periods that end when a start succeeded, or else when the resource was last known to be down."""
     run_ends = sorted(run.end_us for run in runs if run.end_us is not None)
     starts = {run.begin for run in facts_of_resource(data, name, FactKind.RAN) if run.how == "started"}
-    ended_runs = TimeIndex((run for run in runs if run.end_us), lambda run: (run.begin_us, run.end_us or END_OF_TIME))
     last_end_us = None
     for outage in outages:
         begin = since_failed_check(data, outage).begin
@@ -77,8 +76,12 @@ def _periods_of(
         begin_us = _begin_us(begin, run_ends)
         if begin_us is None or begin_us == END_OF_TIME:
             continue
-        if outage.kind is FactKind.UNSEEN:  # the doubt begins at the last good check, the period where the run ends
-            begin_us = last_of(begin_us, *(run.end_us for run in ended_runs.overlapping(begin_us, begin_us)))
+        if outage.kind is FactKind.UNSEEN and outage.follows:
+            cause = fact_with_id(data, outage.follows)
+            if (
+                cause.detail == "monitor"
+            ):  # the doubt reaches back to the last good check, but a run lasts until this one
+                begin_us = last_of(begin_us, cause.time_us)
         begin_us = last_of(begin_us, last_end_us)  # the bounds of two outages in a row may overlap
         has_run = outage.node is not None or bisect_right(run_ends, begin_us) > 0
         if outage.end is None:

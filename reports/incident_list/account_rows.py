@@ -70,7 +70,7 @@ def screen_rows(
 ) -> list[AccountRow]:
     """Return the rows to print below a headline, without what that and the state lines say.
 
-    Without `has_fault`, the headline alone stands for the fault.
+    Without `has_fault`, the headline alone stands for the fault, unless that would leave a trigger without its effect.
     """
     if entry is None:
         return []
@@ -79,7 +79,7 @@ def screen_rows(
     headlines = {verdict.headline, verdict.sentence}
     links = [link for link in entry.account if not _is_on_screen(link, stated, headlines)]
     others = [link for link in links if link.role is not LinkRole.FAULT or link.title not in headlines]
-    if not (others and has_fault):
+    if not (others and (has_fault or others[0].role is LinkRole.TRIGGER)):
         links = others
     clock = _clock(report.zone, is_dated=common_day(report.window) is None)
     headlines.update(finding.title for finding in report.also_found)

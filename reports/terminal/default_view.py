@@ -136,7 +136,7 @@ def _headline_lines(verdict: Verdict, terminal: Terminal, selection: _Selection)
 
 def _account_lines(report: Report, terminal: Terminal, link_count: int) -> Iterator[str]:
     entry = report.told_incident
-    links = screen_rows(report, entry, report.verdict, link_count, has_fault=link_count >= _MAIN_LINKS)
+    links = screen_rows(report, entry, report.verdict, link_count, has_fault=link_count > _MAIN_LINKS)
     return account_lines(links, notable_recovery_rows(entry), terminal)
 
 

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence
 from ha_report.commands.show import show
 from ha_report.diagnosis import engine
@@ -35,7 +36,8 @@ def failed():
 def diagnosed_with(monkeypatch, data, *findings):
     """Return what the engine makes of `findings`, as if rules had made them."""
     rows = {rule.id: rule for rule in rules()}
-    made = [rows[finding.rule]._replace(find=lambda *_, finding=finding: iter([finding])) for finding in findings]
+    by_rule = grouped(findings, lambda finding: finding.rule)
+    made = [rows[name]._replace(find=lambda *_, own=own: iter(own)) for name, own in by_rule.items()]
     monkeypatch.setattr(engine, "rules_for", lambda _data: tuple(made))
     return [finding._replace(claim=Claim(), parts=()) for finding in findings_of(data)]
 

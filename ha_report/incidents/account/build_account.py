@@ -143,7 +143,8 @@ def _obstacle_links(
         fact = fact_with_id(data, statement.facts[0])
         link = link_of(LinkRole.OBSTACLE, time, statement, [fact])
         if not holds and fact.kind is FactKind.BANNED and is_later(fact.time_us, troubles[0].link.time.time_us):
-            link = link._replace(time=fact.begin)
+            failed_us = fact_with_id(data, fact.follows).time_us if fact.follows else None
+            link = link._replace(time=at(last_of(fact.time_us, failed_us)))
         elif fact.kind in OUTAGES:
             link = link._replace(label=Phrase("Nowhere to run"), node=None)
         elif fact.kind is FactKind.CHANGED:

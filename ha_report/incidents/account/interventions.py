@@ -177,7 +177,7 @@ def _changes_before(data: ClusterData, incident: Incident, end_us: int) -> list[
 
 
 def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) -> Iterator[AccountLink]:
-    """Yield the clean-ups of the incident's failures.  One that another failure followed is told as a failed retry."""
+    """Yield the clean-ups of the incident's failures, and whether a failure came back."""
     failures = [fact for fact in incident.troubles if fact.kind is FactKind.FAILED]
     clean_ups = [fact for failure in failures for fact in facts_following(data, failure, FactKind.CLEANED_UP)[:1]]
     last_failed_us = {(fact.resource, fact.node): fact.span[1] for fact in failures if fact.time_us}
@@ -189,10 +189,9 @@ def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) 
         link = _action_link(data, LinkRole.REPAIR, facts)
         retried = {str(fact.resource) for fact in facts if last_failed_us.get((fact.resource, fact.node), 0) > time_us}
         if retried:
-            text = Phrase(
-                "The cluster was allowed to retry {resources}, which failed again", resources=listed(sorted(retried))
-            )
-            link = link._replace(role=LinkRole.RESPONSE, statement=link.statement._replace(text=text))
+            words = {"what": link.statement.text, "resource": listed(sorted(retried))}
+            text = Phrase("{what}, but {resource} failed again", **words)
+            link = link._replace(statement=link.statement._replace(text=text))
         yield link
 
 

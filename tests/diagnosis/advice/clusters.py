@@ -50,6 +50,7 @@ CALLS = {
     "add_colocation": [("r_app", "r_alone"), ("r_app", "c_st")],
     "add_fence_devices": [()],
     "add_order": [("r_alone", "r_app"), ("c_st", "r_app")],
+    "alter_galera_account": [("r_app", "clustercheck", "/etc/default/clustercheck", "ACCOUNT UNLOCK")],
     "add_monitor": [("r_st",)],
     "agent_log": [("r_app",)],
     "allow_more_time": [("st_apc", "power_timeout", "40"), ("r_app", "op_sleep", "60", "2min")],

@@ -177,7 +177,7 @@ def test_a_clean_up_that_did_not_help_reads_as_a_failed_retry(sections):
         line("31:00", "node01", "Removing resource web from executor for tengine"),
         result("31:02", "start", "node01", "error"),
     )
-    assert "The cluster was allowed to retry web, which failed again" in sections((*EXPIRED, *retry))["Timeline"]
+    assert "cleaned up, but web failed again" in sections((*EXPIRED, *retry))["Timeline"]
 
 
 def test_a_ticket_in_the_timeline_is_explained(sections):
