@@ -30,6 +30,7 @@ from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.evidence.clues import ranked
 from ha_report.evidence.done import since_last_start
 from ha_report.evidence.used_things import UsedThings
+from ha_report.history.run_intervals import run_intervals_of
 from ha_report.logs.reader.merged_logs import nodes_of
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import SECOND, TimeWord, instant, microseconds
@@ -53,6 +54,7 @@ class _Comparison:
     until_us: int  # the last failed run
     lasts: bool
     done: set[Source]  # the lines of the changes that are told with their authors
+    resource: str
 
     def path_clues(self, path: str) -> list[Clue]:
         """Return how a path differs from the other node's, or else that it has changed."""
@@ -68,7 +70,16 @@ class _Comparison:
         clues = self._content_clues(own, other)
         if other and (rights := self._rights_sentence(own, other)):  # a file that was replaced often differs in both
             clues.insert(0, self._clue(own, rights, own.source, other.source))
-        return clues or self._change_clues(own)
+        if clues:
+            return clues
+        return [clue for clue in self._change_clues(own) if not (clue.is_minor and self._works_on_peer(own, other))]
+
+    def _works_on_peer(self, own: PathStatus, other: PathStatus | None) -> bool:
+        """Say whether the resource has started on the other node, where the path had the same owner and mode."""
+        if other is None or other.changed_us is None or owner_and_mode_of(own) != owner_and_mode_of(other):
+            return False
+        runs = run_intervals_of(self.data, self.resource)
+        return any(run.node == self.peer and run.first.is_exact and run.begin_us > other.changed_us for run in runs)
 
     def _content_clues(self, own: PathStatus, other: PathStatus | None) -> list[Clue]:
         if lines := self._differing_lines(own.path):
@@ -248,6 +259,7 @@ def differences_for(
         until_us=microseconds(last_run) if last_run else period.end_us,
         lasts=bool(trouble.lasts),
         done={Source(line.file, line.line) for clue in done for line in clue.proof},
+        resource=trouble.resource,
     )
     found = [(path, clue) for path in sorted(used.with_folders) for clue in comparison.path_clues(path)]
     found.sort(key=lambda pair: (not comparison.is_said(pair[0]), pair[1].time is None))

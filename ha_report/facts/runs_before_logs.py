@@ -30,6 +30,12 @@ def with_run_before_logs(data: ClusterData, kind: FactKind, name: str) -> list[B
     return [_run_before(data, kind, following), *runs]
 
 
+def ends_of_earlier_runs(data: ClusterData, name: str) -> list[ResourcePeriod]:
+    """Return the first period on each node where the logs begin with the end of a resource's run."""
+    by_node = history_of(data).periods.get(name, {})
+    return [periods[0] for periods in by_node.values() if ends_earlier_run(data, periods)]
+
+
 def _was_promoted(data: ClusterData, periods: Sequence[ResourcePeriod]) -> bool:
     first = periods[0]
     if any(period.operation == "demote" for period in periods[:2]):

@@ -25,6 +25,7 @@ _ASSIGNMENT = lazy_compile(r"\s*([A-Z]\w*)\s*=\s*(.*)")
 _UNIT_FILE = lazy_compile(
     r"/(?:etc|run|(?:usr/)?lib)/systemd/(?:system|generator)[\w.]*/(?:[^/\s]+\.d/[^/]+\.conf|[^/\s]+\.service)$"
 )
+_PACEMAKER_DROP_IN = lazy_compile(r"/run/systemd/system/[^/]+/50-pacemaker\.conf")
 _SECTION = "#==[ "  # of supportconfig
 _HEADING = "==> "  # and the path, before each file that our collector prints
 _MAX_LENGTH = 4096  # characters of a line
@@ -45,12 +46,18 @@ def read(lines: Sequence[str], file: str) -> SystemFacts:
         properties += [row._replace(name=f"{unit} {row.name}") for row in rows if unit and row.value]
         if unit.endswith(".service") and values.get("LoadState") == "loaded":
             comparable = (row for row in rows if _COMPARED_PROPERTY.fullmatch(row.name))
-            compared += [Setting(f"{unit} {row.name}", row.value or "-", row.source) for row in comparable]
+            compared += [Setting(f"{unit} {row.name}", _compared_value(row), row.source) for row in comparable]
     return SystemFacts(
         unit_settings=tuple(compared),
         unit_properties=tuple(properties),
         unit_lines=tuple(_assignments(lines, file, "")),
     )
+
+
+def _compared_value(row: Setting) -> str:
+    """Return a value without the drop-in that Pacemaker adds on the node where the unit runs."""
+    words = (word for word in row.value.split() if not _PACEMAKER_DROP_IN.fullmatch(word))
+    return " ".join(words) or "-"
 
 
 def _lines_of_units(lines: Sequence[str], path: str) -> Iterator[tuple[str, int, str]]:

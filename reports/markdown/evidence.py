@@ -73,10 +73,27 @@ def agents_line(report: Report) -> str | None:
         *(group.first.resource for group in report.failure_groups),
     ]
     names = dict.fromkeys(base_name(name) for name in failed if name)
-    pairs = [f"{name} ({agent_by_resource[name]})" for name in names if name in agent_by_resource]
+    unrelated = _recovered_before_headline(report)
+    pairs = [
+        f"{name} ({agent_by_resource[name]})" for name in names if name in agent_by_resource and name not in unrelated
+    ]
     if not pairs:
         return None
     return Phrase.counted("Agent: {names}", "Agents: {names}", len(pairs), names=list_text(pairs, MAX_AGENTS))
+
+
+def _recovered_before_headline(report: Report) -> set[str]:
+    """Return the resources whose errors were all over before the headline's trouble began."""
+    if report.verdict.finding is None or (time := report.verdict.finding.time) is None:
+        return set()
+    recovered: set[str] = set()
+    current: set[str] = set()
+    for finding in report.findings:
+        if finding.resource and finding.severity == "error":
+            over_us = finding.claim.over_us
+            was_over = over_us is not None and over_us < microseconds(time)
+            (recovered if was_over else current).add(base_name(finding.resource))
+    return recovered - current
 
 
 def _line_with_neighbours(report: Report, line: Evidence) -> list[Evidence]:

@@ -19,6 +19,7 @@ from ha_report.content.timeline.node_lanes import Lines
 from ha_report.facts.corrected_runs import corrected_run_intervals
 from ha_report.facts.effects import INTENDED_DOWNTIME
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods
 from ha_report.incidents.resource_downtime import outage_periods
 from ha_report.times import instant
@@ -92,6 +93,7 @@ def _container_lane(
     marks = sorted((mark for name in names for mark in lane_data.marks.get(name, [])), key=lambda mark: mark.time)
     if container.kind == "group" and not set(names) & cloned:
         members = [_single_lane(data, name, runs.get(name, []), lane_data) for name in names]
+        all_runs += _runs_before_logs(data, names, all_runs)
         bars = _group_lane_bars(_group_bars(all_runs, lane_data.end_us, len(names)), members)
         return Lane(container.name, "group", tuple(bars), tuple(_without_duplicate_decisions(marks)), tuple(members))
     members = [
@@ -106,6 +108,21 @@ def _container_lane(
         members=tuple(members),
         note=agent,
     )
+
+
+def _runs_before_logs(data: ClusterData, names: list[str], runs: Sequence[RunInterval]) -> list[RunInterval]:
+    """Return runs, from the group's first known one on, for the members of which the logs show only the end."""
+    if not runs:
+        return []
+    first = min(runs, key=attrgetter("begin_us"))
+    return [
+        first._replace(resource=name, end_us=end.begin_us)
+        for name in names
+        for end in ends_of_earlier_runs(data, name)
+        if end.node == first.node
+        and end.begin_us is not None
+        and not any(run.resource == name and run.begin_us < end.begin_us for run in runs)
+    ]
 
 
 def _single_lane(data: ClusterData, name: str, runs: Sequence[RunInterval], lane_data: LaneData) -> Lane:

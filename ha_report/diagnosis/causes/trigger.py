@@ -19,7 +19,7 @@ from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, stat
 from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.time_tolerances import TRIGGER_TO_EXIT
+from ha_report.cluster.time_tolerances import RECENT_COMMAND, TRIGGER_TO_EXIT
 from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.causes.cause import CauseKind, Decision
 from ha_report.diagnosis.causes.preceding_events import onset_of
@@ -33,6 +33,7 @@ from ha_report.evidence.activities import (
     was_running,
 )
 from ha_report.evidence.gather import evidence_on
+from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_same_or_later
@@ -135,7 +136,9 @@ def _activities_since_last_success(data: ClusterData, trouble: Trouble, *, looks
         return []
     onset_us = onset_of(data, resource, trouble.time_us)
     since_us = trouble.period.begin_us
-    if runs and looks_far_back:
+    if looks_far_back and not (runs and runs[0].begin_us <= onset_us) and ends_of_earlier_runs(data, resource):
+        since_us = min(since_us, onset_us - RECENT_COMMAND)  # its last start precedes the logs
+    elif runs and looks_far_back:
         first_us = runs[0].begin_us if runs[0].first.is_exact else START_OF_TIME
         since_us = last_good_start(data, resource, node, onset_us) or first_us
     activities = evidence_on(data, trouble).activities_since(since_us)

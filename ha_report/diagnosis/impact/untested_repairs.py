@@ -19,7 +19,7 @@ def untested_repair_step(
     repairs = _changes_before_restart(data, failure, restarted)
     if repairs and all(_were_repeated(data, failure, repairs, node) for node in untried):
         return Phrase(
-            "{resource} has since started on {nodes}. Plan a test on {others}, where the logs show the same: {change}.",
+            "{resource} has since started on {nodes}. Plan a test on {others}, which got the same repair ({change}).",
             change=repairs[-1].what,
             **words,
         )

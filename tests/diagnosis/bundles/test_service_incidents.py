@@ -76,8 +76,8 @@ def test_a_start_that_was_repaired_gets_no_steps_of_the_repair():
     [web] = [each for each in findings("earlier-one-is-over") if each.resource == "web" and each.severity == "error"]
     [step] = web.remedy
     assert step == (
-        "web has since started on node02. Plan a test on node01, where the logs show the same:"
-        " oncall edited /etc/nginx/nginx.conf."
+        "web has since started on node02. Plan a test on node01, which got the same repair"
+        " (oncall edited /etc/nginx/nginx.conf)."
     )
 
 

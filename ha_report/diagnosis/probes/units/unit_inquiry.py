@@ -214,7 +214,10 @@ class UnitInquiry(NamedTuple):
     ) -> Fault:
         """Return the fault for a setting. The faulty object is the file that contains it."""
         culprit = (setting.path or setting.name) if setting else self.unit.name
-        verify = Phrase("It should be active on one node:"), system.UNIT.fill(unit=self.unit.name)
+        verify = (
+            Phrase("It should be active if the cluster now runs it on this node:"),
+            system.UNIT.fill(unit=self.unit.name),
+        )
         all_parts = tuple(dict.fromkeys((*parts, *self.origin(setting))))
         return Fault(
             confidence,

@@ -159,6 +159,8 @@ def stated_reason(data: ClusterData, attempt: DeviceAttempt) -> str | None:
     for words in (*reasons, *(line.status for line in attempt.answers)):
         if words and words.lower() not in _GENERIC_RESULTS:
             return _quote_device(device, words)
+    if fencing.no_device:
+        return Phrase("no fence device was available")
     return Phrase("{device} failed", device=device) if device else None
 
 

@@ -111,6 +111,8 @@ def _broken_device_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     first, trouble = failures[0], from_failures.trouble_of_failure(data, failures[0])
     if first.timed_out:
         result = Phrase("it did not answer in time")
+    elif first.rc is None and not (first.first.rc_text or first.first.status):
+        result = Phrase("the reason is not known")
     else:
         result = Phrase("its agent returned {answer}", answer=return_code_text(first))
     words = first.reason or device_error(trouble)

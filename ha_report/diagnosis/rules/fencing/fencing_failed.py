@@ -39,6 +39,7 @@ from ha_report.diagnosis.rules.fencing.device_attempts import (
     give_up_events,
     stated_reason,
 )
+from ha_report.diagnosis.rules.fencing.disabled_device import disabled_device_cause
 from ha_report.diagnosis.rules.fencing.fence_device_failures import (
     broken_device_findings,
     device_frame,
@@ -69,7 +70,7 @@ from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.absences import Onset, absence_at
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, finding_rank
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Topic
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -207,12 +208,13 @@ def _device_finding(data: ClusterData, attempt: DeviceAttempt) -> tuple[str, Fin
         repair = tuple(add_fence_devices(data))
     else:
         repair = tuple(device_repair_steps(data, device, attempt.fencing.node))
+    question = WHAT_LED_TO_IT if attempt.fencing.no_device else Phrase("why the device failed is not known")
     offer = Cause(
         kind=CauseKind.STATE if device == CMAN_RELAY_AGENT else CauseKind.RULE,
         basis=Basis.STATED if why and confidence != CAUSE_UNKNOWN else Basis.NONE,
         confidence=confidence,
         clause=why or "",
-        open_question=Phrase("why the device failed is not known") if why else None,
+        open_question=question if why else None,
     )
     draft = Finding(
         parts=tuple(_earlier_failure_parts(data, attempt)),
@@ -222,6 +224,10 @@ def _device_finding(data: ClusterData, attempt: DeviceAttempt) -> tuple[str, Fin
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(data)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
+
+    if disabled := disabled_device_cause(data, attempt):
+        offer = disabled
+        draft = draft._replace(parts=(), evidence=disabled.evidence, remedy=disabled.fix)
 
     def title_for(clause: str) -> str:
         if device:

@@ -7,8 +7,10 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source, base_name
+from ha_report.cluster.nodes.daemon_deaths import COROSYNC
 from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent
 from ha_report.cluster.operations.reported_failures import controller_operation_events
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import explains, symptom_of
 from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
@@ -20,6 +22,8 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.later_recovery import (
     cluster_has_worked,
@@ -45,6 +49,7 @@ _HANDLED_KIND_PREFIXES = ("operation-", "action-", "agent-output", "fail-count",
 _ERROR_LEVELS = ("error", "crit")
 _WARNING = lazy_compile(r"(?<!\S)(?i:warn(?:ing)?):\s")
 _SUBSYSTEM = lazy_compile(r"\s*\[[A-Z]{2,6} *\] ")  # of corosync
+_LOST_CONNECTION = lazy_compile(r"(?i)connect")
 _MAX_EVIDENCE, _MAX_QUOTED = 6, 3  # errors in the evidence, and in the text
 _MAX_MESSAGE_LENGTH = 200  # characters of a message in a title
 _VARIABLE = lazy_compile(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
@@ -197,11 +202,20 @@ def _explained_messages(data: ClusterData, findings: Sequence[Finding]) -> set[s
         is_reaction = event.base_resource in covered
         if (
             is_reaction
+            or _follows_end_of_corosync(data, event)
             or Source(event.file, event.line) in quoted
             or _belongs_to_symptom(event, symptoms_by_node.get(event.writer, []))
         ):
             normalized_texts.add(normalized_text)
     return normalized_texts
+
+
+def _follows_end_of_corosync(data: ClusterData, event: Event) -> bool:
+    """Say whether a daemon only reports a lost connection, right after corosync died on its node."""
+    if event.time_us is None or event.kind.startswith("agent-") or not _LOST_CONNECTION.search(event.text):
+        return False
+    deaths = facts_during(data, (event.time_us - NEW_MEMBERSHIP, event.time_us + ROUNDING), FactKind.DAEMON_DIED)
+    return any(death.node == event.writer and death.detail == COROSYNC and death.how != "stopped" for death in deaths)
 
 
 def _belongs_to_symptom(event: Event, reported: list[Symptom]) -> bool:

@@ -272,7 +272,7 @@ def _result_clause(failure: Failure) -> str:
         return Phrase("it did not answer in time")
     if failure.operation == "start" and failure.rc == OcfRc.NOT_RUNNING:
         return Phrase("it was not running right after its start")
-    if failure.has_result:
+    if failure.rc is not None or failure.first.rc_text or failure.first.status:  # a fail count has no result
         return Phrase("its agent returned {answer}", answer=return_code_text(failure))
     return Phrase("the reason is not known")
 
@@ -285,10 +285,10 @@ def _no_evidence_sentence(data: ClusterData, failure: Failure) -> str:
 
 def _return_code_sentence(failure: Failure, reason: str | None) -> str:
     """Return the sentence about the agent's return code."""
-    if not reason:
-        return Phrase("The agent returned {answer} without a reason.", answer=return_code_text(failure))
     if failure.rc is None and failure.first.rc_text is None and failure.first.status is None:
         return ""
+    if not reason:
+        return Phrase("The agent returned {answer} without a reason.", answer=return_code_text(failure))
     return Phrase("The agent returned {answer}.", answer=return_code_text(failure))
 
 
