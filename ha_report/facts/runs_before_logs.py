@@ -40,6 +40,8 @@ def _was_promoted(data: ClusterData, periods: Sequence[ResourcePeriod]) -> bool:
     first = periods[0]
     if any(period.operation == "demote" for period in periods[:2]):
         return True
+    if (first.operation, first.state, first.cause) == ("monitor", State.RUNNING, PeriodCause.FAILURE):
+        return True  # "running" is a failure only for a promoted instance
     plans = (plan for plan in events_about(data, [first.resource], "action-planned") if origin_of(plan) == first.node)
     plan = next(plans, None)
     return plan is not None and finds_promoted(plan)

@@ -101,6 +101,7 @@ class PeriodRecorder:
         if (
             result.operation == "monitor"
             and result.state == State.RUNNING
+            and not (result.is_logged and result.cause == PeriodCause.FAILURE)
             and before
             and before.state in RUNNING_STATES
         ):

@@ -51,7 +51,9 @@ def result_observations(data: ClusterData, times: LogTimes) -> list[Observation]
     node_results = [event for event in distinct_events(events_of(data, "operation-result")) if _is_result(event)]
     logged = _LoggedResults(node_results)
     confirmed = [event for event in _results_from_dc_log(data) if _fills_gap(event, times, logged)]
-    failures = (failed for failed in data.failed_operations if _adds_information(failed, logged))
+    lost_roles = _monitors_that_found_demotion(data, node_results)
+    dated_by_log = set(lost_roles.values())
+    failures = (each for each in data.failed_operations if each not in dated_by_log and _adds_information(each, logged))
     recorded = [_observation_of_record(data, failed) for failed in failures]
     stops = {(event.base_resource, event.node, event.time_us) for event in confirmed if event.operation == "stop"}
 
@@ -60,12 +62,31 @@ def result_observations(data: ClusterData, times: LogTimes) -> list[Observation]
         is_dated_monitor = failure.operation == "monitor" and failure.time_us is not None
         return is_dated_monitor and (failure.resource, failure.node, failure.time_us) in stops
 
+    def observation_of(event: Event) -> Observation:
+        observation = _observation_of_event(event, *times.time_of(event))
+        return observation._replace(cause=PeriodCause.FAILURE) if observation.source in lost_roles else observation
+
     return [
         *filter(led_to_stop, recorded),
-        *(_observation_of_event(event, *times.time_of(event)) for event in (*node_results, *confirmed)),
+        *map(observation_of, (*node_results, *confirmed)),
         *(_observation_of_unit_end(times, *ended) for ended in unit_exits_found_by_monitors(data, node_results)),
         *(failure for failure in recorded if not led_to_stop(failure)),
     ]
+
+
+def _monitors_that_found_demotion(data: ClusterData, results: Sequence[Event]) -> dict[Source, FailedOperation]:
+    """Map the lines in which a promoted instance's monitor returns "ok" to the records that show this to be a failure."""
+    records: dict[tuple[object, ...], list[tuple[int, FailedOperation]]] = defaultdict(list)
+    for failed in data.failed_operations:
+        if failed.operation == "monitor" and failed.interval_ms and failed.rc == OcfRc.OK and failed.time:
+            records[base_name(failed.resource), failed.node, failed.call].append((microseconds(failed.time), failed))
+    return {
+        Source(event.file, event.line): failed
+        for event in results
+        if records and event.operation == "monitor" and event.rc == OcfRc.OK and event.call and event.time_us
+        for failed_us, failed in records.get((event.base_resource, event.node, event.call), ())
+        if abs(event.time_us - failed_us) <= CLOCK_SKEW
+    }
 
 
 def _fills_gap(event: Event, times: LogTimes, logged: "_LoggedResults") -> bool:

@@ -267,6 +267,8 @@ def _was_stranded(data: ClusterData, work: Incident) -> bool:
 def _waits_for_node(data: ClusterData, work: Incident, outage: ServiceOutage) -> Iterator[tuple[int, int]]:
     """Yield when a service had nowhere to run.  Without the DC's log, a long pause after a change counts as such."""
     for fact in outage.facts:
+        if work.request and work.request.resource and is_meant_to_stop(data, outage, work.request, order_of(fact)):
+            continue  # it stopped with what was disabled; the phases show any wait after that
         if fact.end and fact.end.earliest_us and work.request and decision_to_strand(data, fact):
             yield order_of(fact), fact.end.earliest_us
     first = outage.facts[0]

@@ -93,6 +93,7 @@ def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> l
     if not work:
         return []
     work += _later_losses(data, outage)
+    work += list(_slow_notifications(data, work, end_us))
     stretches, reached_us = [], begin_us
     if trouble and _had_to_be_noticed(trouble, outage):
         reached_us = max(begin_us, min(_noticed_us(data, trouble, work, begin_us), end_us))
@@ -240,6 +241,23 @@ def _operations(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us:
         for (_, operation), requested_us in requested.items():
             if operation == "start" and _is_still_starting(data, outage, name, requested_us):
                 yield PhaseStretch(PhaseKind.STARTING, requested_us, end_us)
+
+
+def _slow_notifications(data: ClusterData, work: Sequence[PhaseStretch], end_us: int) -> Iterator[PhaseStretch]:
+    """Yield the long notifications that directly follow a demotion: the recovery waits for them."""
+    results = ((part.result, part.end_us) for part in work if part.result)
+    demotions = [(result.base_resource, time_us) for result, time_us in results if result.operation == "demote"]
+    for name, demoted_us in demotions:
+        requested: dict[str | None, int] = {}
+        for event in between(_operation_events(data, name), demoted_us, end_us):
+            if event.operation in ("stop", "start", "promote"):
+                break
+            if event.operation != "notify" or event.time_us is None:
+                continue
+            if event.kind in _REQUESTS:
+                requested[event.node] = event.time_us
+            elif (took_us := event.time_us - requested.pop(event.node, event.time_us)) > SETTLED:
+                yield PhaseStretch(PhaseKind.STOPPING, event.time_us - took_us, event.time_us, event, took_us)
 
 
 def _is_still_starting(data: ClusterData, outage: ServiceOutage, resource: str, requested_us: int) -> bool:

@@ -28,7 +28,7 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
     by_service: dict[tuple[str, bool], list[Fact]] = {}
     for fact in facts_of(data, *OUTAGES):
         service = fact.resource and service_of(data, fact.resource)
-        if service and _interrupts_service(data, fact):
+        if service and _interrupts_service(data, fact) and not _is_counted_as_unpromoted(data, fact):
             by_service.setdefault((service.name, fact.how in INTENDED_DOWNTIME), []).append(fact)
     outages = (
         _service_outage(data, name, joined, spanning_outage(joined))
@@ -76,6 +76,21 @@ def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
     if outage.lasts and outage.how not in INTENDED_DOWNTIME:
         return outage.resource not in stopped_as_configured(data) and not _may_be_meant_to_rest(data, outage)
     return outage.node is not None or outage.follows is not None or outage.how == PeriodCause.DEPENDENCY.value
+
+
+def _is_counted_as_unpromoted(data: ClusterData, outage: Fact) -> bool:
+    """Say whether a clone was disabled between an orderly demotion and its next promotion, which is one outage."""
+    if outage.kind is not FactKind.DOWN or outage.how != "disabled" or outage.lasts:
+        return False
+    return any(
+        fact.resource == outage.resource
+        and fact.how is None
+        and not (fact.lasts or fact.follows)
+        and fact.span[0] <= outage.span[0]
+        and outage.span[1] <= fact.span[1]
+        and not facts_during(data, fact.span, FactKind.FAILED)
+        for fact in facts_during(data, outage.span, FactKind.NOT_PROMOTED)
+    )
 
 
 def _may_be_meant_to_rest(data: ClusterData, outage: Fact) -> bool:

@@ -56,7 +56,7 @@ SIGN_MEANINGS = {
     "?": "possibly running",
     "_": "runs nowhere",
     "+": "on several nodes",
-    "2": "runs twice",
+    "2": "runs or is promoted more than once",
     "~": "many changes",
     "c": "clean-up",
     "×": "failed",

@@ -12,7 +12,7 @@ from tests.support.paths import ROOT
     [
         ("g-rsync", "needs rsync, which is missing on node02", "mysqld.log, gives the reason"),
         ("g-rsync", "s around 13:37:45", "for at most 2 s"),
-        ("p-hba", "the last of them at 2026-12-29 13:32:", "were changed on node01 13:"),
+        ("p-hba", "13:32:02 /dbfp/pgdata/data/pg_hba.conf was modified", "were changed on node01 13:"),
         ("r-acl", "access rules (ACL) deny commands", "as the agent does"),
         ("g-lock", "ALTER USER `clustercheck`@localhost ACCOUNT UNLOCK", "/etc/sysconfig/clustercheck"),
         ("p-hba", "pg_basebackup -h 192.168.100.51 -p 5432 -U repuser", "do not rebuild it"),

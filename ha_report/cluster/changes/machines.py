@@ -6,6 +6,7 @@ from ha_report.cluster.changes.model import BOOT, CHANGED, COMMAND, FILE, KERNEL
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.node_system import PathStatus, SystemFacts
 from ha_report.cluster.nodes.boots import boots_by_node
+from ha_report.cluster.nodes.node_paths import is_database_file
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.time_tolerances import FILE_INSTALL_TIME
 from ha_report.files.safe_regex import lazy_compile
@@ -62,7 +63,7 @@ def _file_changes(facts: SystemFacts) -> Iterator[Change]:
         modified_us, changed_us = status.modified_us, status.changed_us
         if modified_us is None or status.kind not in ("file", "directory") or _VOLATILE_PATH.match(status.path):
             continue
-        if status.kind == "file" and not _RUNTIME_DATA.match(status.path):
+        if status.kind == "file" and not (_RUNTIME_DATA.match(status.path) or is_database_file(status.path)):
             yield Change(modified_us, FILE, "modified", status.path, sources=(status.source,))
         is_as_shipped = _owner_and_mode(status) == "root:root 0755" and _SYSTEM_DIRECTORY.fullmatch(status.path)
         if changed_us is not None and changed_us > modified_us + FILE_INSTALL_TIME and not is_as_shipped:

@@ -12,6 +12,10 @@ from ha_report.files.safe_regex import lazy_compile
 _VOLATILE_SUFFIXES = (".pid", ".sock", ".socket", ".lock", ".state")
 _VOLATILE_FOLDERS = ("/run", "/var/run", "/var/lock", "/tmp", "/dev", "/proc", "/sys")  # noqa: S108 - not opened
 _DATA_FOLDERS = ("/var", "/srv")
+# PostgreSQL's tables, WAL segments and timeline histories, which can be in any folder.
+_DATABASE_FILE = lazy_compile(
+    r"/(?:(?:base/\d+|global)/\d+(?:_fsm|_vm|\.\d+)?|[0-9A-F]{24}(?:\.partial)?|[0-9A-F]{8}\.history)$"
+)
 _SYSTEM_DIRECTORY = lazy_compile(
     r"(?:/(?:etc|usr|var|run|tmp|opt|srv|mnt|home|lib|lib64|s?bin|local|share|log|lock|spool|cache|ssl|private))+"
 )
@@ -103,6 +107,11 @@ def is_log_path(path: str) -> bool:
     return is_below(path, "/var/log") or path.endswith((".log", ".err", ".out", "_log"))
 
 
+def is_database_file(path: str) -> bool:
+    """Say whether a database writes a file in normal operation, by its name."""
+    return _DATABASE_FILE.search(path) is not None
+
+
 def is_program_path(path: str) -> bool:
     """Say whether a path is a program, by its folder."""
     return path.startswith("/") and PurePosixPath(path).parent.name in ("bin", "sbin", "libexec")
@@ -110,7 +119,7 @@ def is_program_path(path: str) -> bool:
 
 def has_fixed_content(path: str) -> bool:
     """Say whether a file should be the same on all nodes, as no service writes to it."""
-    return not (is_volatile(path) or is_log_path(path) or is_below(path, *_DATA_FOLDERS))
+    return not (is_volatile(path) or is_log_path(path) or is_database_file(path) or is_below(path, *_DATA_FOLDERS))
 
 
 def owner_and_mode_of(status: PathStatus) -> str | None:

@@ -6,6 +6,7 @@ Sources: PostgreSQL's documentation on failover (26.3) and pg_rewind; `pgsql_not
 `pgsql_promote()` in heartbeat/pgsql of resource-agents.
 """
 
+import posixpath
 from collections.abc import Iterator
 from shlex import quote
 from typing import NamedTuple
@@ -23,7 +24,7 @@ from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.fixed_commands import databases, storage
 from ha_report.diagnosis.advice.nodes import node_command, watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
-from ha_report.history.last_state import last_promoted_node, promoted_nodes, resource_location
+from ha_report.history.last_state import is_down_now, last_promoted_node, promoted_nodes, resource_location
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -226,22 +227,32 @@ def unlock_postgresql(data: ClusterData, resource: str, node: str, lock: str | N
     else:
         yield from keep_newest_data(data, resource)
         yield from rebuild_replica(data, resource, node)
-        yield Phrase(
-            "Remove the lock file only once {node} has a fresh copy, or if no other node was promoted after it. Otherwise"
-            " changes are lost:",
-            node=node,
-        )
+        yield _lock_warning(node)
+    yield _remove_lock(data, resource, node, lock)
+
+
+def _lock_warning(node: str) -> str:
+    return Phrase(
+        "Remove the lock file only once {node} has a fresh copy, or if no other node was promoted after it. Otherwise"
+        " changes are lost:",
+        node=node,
+    )
+
+
+def _remove_lock(data: ClusterData, resource: str, node: str, lock: str | None = None) -> str:
     directory = (parameters_of(data, resource) or {}).get("tmpdir", "/var/lib/pgsql/tmp")
-    yield databases.REMOVE_POSTGRESQL_LOCK.fill(lock=lock or f"{directory}/PGSQL.lock").on(node)
+    return databases.REMOVE_POSTGRESQL_LOCK.fill(lock=lock or f"{directory}/PGSQL.lock").on(node)
 
 
 def _postgresql_settings(data: ClusterData, resource: str) -> dict[str, str]:
     configured = parameters_of(data, resource) or {}
     if configured.get("datadir"):  # pgsqlms then has only the configuration in pgdata
         configured = {**configured, "pgdata": configured["datadir"]}
+    if directory := configured.get("bindir") or posixpath.dirname(configured.get("pgctl", "")):
+        configured = {**configured, "controldata": f"{directory}/pg_controldata"}  # it is rarely on the PATH
     return {
         name: configured[name]
-        for name in ("master_ip", "pgdata", "pgdba", "system_user", "repuser", "pgport")
+        for name in ("controldata", "master_ip", "pgdata", "pgdba", "system_user", "repuser", "pgport")
         if configured.get(name)
     }
 
@@ -254,8 +265,12 @@ def steps_for_data(data: ClusterData, failure: Failure) -> Iterator[str]:
     is_replaced = node in resource_location(data, resource).stopped and promoted_nodes(data, resource)
     if failure.agent_type == "pgsql" and node and is_replaced:  # its lock file would fail the next start
         yield from unlock_postgresql(data, resource, node)
-    else:
-        yield from keep_newest_data(data, resource)
+        return
+    yield from keep_newest_data(data, resource)
+    if failure.agent_type == "pgsql" and node and is_down_now(data, resource):
+        reason = Phrase("If the agent has left PGSQL.lock on {node}, it refuses to start there.", node=node)
+        yield Phrase.joined([reason, _lock_warning(node)])
+        yield _remove_lock(data, resource, node)
 
 
 def _was_promoted(data: ClusterData, failure: Failure) -> bool:

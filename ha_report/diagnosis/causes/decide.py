@@ -7,7 +7,7 @@ from ha_report.diagnosis.causes.node_causes import node_causes
 from ha_report.diagnosis.causes.preceding_events import failure_before, preceding_job_cause
 from ha_report.diagnosis.causes.probed_causes import probed_causes
 from ha_report.diagnosis.causes.quotations import Testimony, is_service_reason, testimony_of
-from ha_report.diagnosis.causes.service_endings import signal_cause
+from ha_report.diagnosis.causes.service_endings import signal_cause, was_killed_after
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.causes.symptom_search import symptom_for
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
@@ -104,6 +104,7 @@ def _offers(
     probed = probed_causes(data, trouble, said.to_explain)
     ending = next((cause for cause in probed if cause.kind is CauseKind.ENDING), row or result)
     has_reason = any(map(is_service_reason, said.quoted)) or (row is not None and not row.restates)
+    signal = None if result.basis.names_cause else signal_cause(data, trouble)
     offers = [
         result,
         row,
@@ -111,8 +112,8 @@ def _offers(
         *node_causes(data, trouble, has_symptom=row is not None),
         *probed,
         *of_instance,
-        None if result.basis.names_cause else signal_cause(data, trouble),
-        _quotation(ending, said.headline),
+        signal,
+        None if was_killed_after(signal, said.headline) else _quotation(ending, said.headline),
         _earlier_cause(data, trouble, result),
     ]
     if data.recorder_files and not any(map(_confirms_error, probed)):

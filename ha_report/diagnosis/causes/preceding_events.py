@@ -31,7 +31,7 @@ def failure_before(data: ClusterData, trouble: Trouble) -> Trouble | None:
     """Return the failed monitor that made the cluster run a stop."""
     if trouble.operation != "stop" or trouble.period is None:
         return None
-    begin_us, end_us = trouble.period
+    begin_us, end_us = _recovery_begin_us(data, trouble, trouble.period.begin_us), trouble.period.end_us
     monitors = filter(is_recurring_monitor, failures_at(data, trouble.resource, trouble.node))
     recent_monitors = (
         monitor
@@ -39,6 +39,16 @@ def failure_before(data: ClusterData, trouble: Trouble) -> Trouble | None:
         if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _failure_times_us(monitor))
     )
     return next((from_failures.trouble_of_failure(data, monitor) for monitor in recent_monitors), None)
+
+
+def _recovery_begin_us(data: ClusterData, stop: Trouble, stop_begin_us: int) -> int:
+    """Return when the demote began that timed out right before a stop; without one, when the stop began."""
+    for failure in failures_at(data, stop.resource, stop.node):
+        if failure.operation == "demote" and failure.timed_out:
+            period = from_failures.trouble_of_failure(data, failure).period
+            if period and period.begin_us <= stop_begin_us <= period.end_us + STOP_FOLLOWS_MONITOR:
+                return period.begin_us
+    return stop_begin_us
 
 
 def _failure_times_us(failure: Failure) -> list[int]:

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.time_order import with_times
+from ha_report.cluster.time_order import is_before, with_times
 from ha_report.diagnosis.causes.cause import (
     WHO_SENT_THE_SIGNAL,
     WHY_IT_CRASHED,
@@ -104,6 +104,14 @@ def signal_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
                 open_question=WHO_SENT_THE_SIGNAL if signal["number"] == _SIGKILL else WHY_IT_CRASHED,
             )
     return None
+
+
+def was_killed_after(signal: Cause | None, error: ProgramMessage | None) -> bool:
+    """Say whether a service survived one of its errors, and was later ended by SIGKILL."""
+    if not (signal and signal.message and signal.message.time_us and error):
+        return False
+    is_earlier = error.origin is MessageOrigin.SERVICE and is_before(error, signal.message.time_us - SECOND)
+    return is_earlier and signal.open_question == WHO_SENT_THE_SIGNAL
 
 
 def shutdown_request_line(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:

@@ -51,7 +51,7 @@ def wait_finding(data: ClusterData, resource: str) -> Finding | None:
         former=former,
     )
     return refusal_finding(data, resource, refused[0])._replace(
-        remedy=(*_steps_to_bring_back(data, resource, former), warning)
+        remedy=(*_steps_to_bring_back(data, resource, former), warning, *_steps_to_follow(data, resource, refused[0]))
     )
 
 
@@ -94,7 +94,7 @@ def _bootstrap_finding(data: ClusterData, resource: str, nodes: Sequence[str]) -
             nodes=listed(nodes),
         ),
         cause=Phrase(
-            "The node with the newest data must start first, and none is marked as safe to bootstrap. So each must"
+            "The node with the newest data must start first, and no running copy is marked safe to bootstrap. So each must"
             " report, but {resource} is not running on {nodes}.",
             resource=resource,
             nodes=listed(nodes),
@@ -148,11 +148,25 @@ def _cure(data: ClusterData, trouble: Trouble) -> tuple[str, ...]:
     return cause.fix if cause else ()
 
 
+def _lag_cause(data: ClusterData, resource: str, copy: Copy) -> Cause | None:
+    if not copy.since_us:
+        return None
+    return _stated_cause(data, trouble_of_replica(data, resource, copy.node, copy.since_us, lasts=False))
+
+
+def _steps_to_follow(data: ClusterData, resource: str, copy: Copy) -> Iterator[str]:
+    """Yield a reminder that the return of the primary does not repair the replication."""
+    if cause := _lag_cause(data, resource, copy):
+        yield Phrase(
+            "Once the primary is back, check that {node} follows it. If it does not, fix what stopped it: {why}.",
+            node=copy.node,
+            why=cause.clause,
+        )
+
+
 def _lag_parts(data: ClusterData, resource: str, copy: Copy) -> Iterator[Part]:
     """Yield why a refused copy had fallen behind."""
-    if copy.since_us and (
-        cause := _stated_cause(data, trouble_of_replica(data, resource, copy.node, copy.since_us, lasts=False))
-    ):
+    if cause := _lag_cause(data, resource, copy):
         sentence = Phrase("{node} had stopped following because {why}.", node=copy.node, why=cause.clause)
         yield Part(Aspect.CAUSE, sentence, quotes(data, [cause.message.source] if cause.message else cause.sources))
 

@@ -95,7 +95,9 @@ def _final_state(data: ClusterData, incident: Incident, resource: str, outages: 
     yield from (fact for fact in lasting if fact.kind is FactKind.HELD)
     runs = [fact for fact in lasting if fact.kind is FactKind.RAN]
     if any(fact.kind is FactKind.PROMOTED for fact in _ongoing_facts(data, resource)):
-        yield from (fact for fact in lasting if fact.kind is FactKind.PROMOTED and fact.begin not in arrivals)
+        promoted = [fact for fact in lasting if fact.kind is FactKind.PROMOTED]
+        anew = [fact for fact in promoted if fact.how == "started" and fact.span[0] >= incident.span[0]]
+        yield from (fact for fact in anew or promoted if fact.begin not in arrivals)  # not its untouched peers
     elif replicas := {row.node for row in states_of(data, resource) if row.role in UNPROMOTED}:
         is_current = incident.lasts or incident.number == len(incidents_of(data))
         yield from (run._replace(detail=UNPROMOTED_RUN) for run in runs if run.node in replicas and is_current)

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.grouping import grouped
 from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of
 from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
@@ -95,7 +96,8 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
     link = link_of(LinkRole.RESPONSE, displayed_time(arrival), statement, [arrival._replace(resource=outage.service)])
     if any(fact.kind is not FactKind.UNSEEN for fact in outage.facts):
         link = link._replace(downtime=with_planned_stop(data, outage).length)
-    return link._replace(brief=_brief(arrival, last.node)) if arrival.node else link
+    was_clone_disabled = last.how == "disabled" and last.resource in multi_node_resources(data)  # so nothing moved
+    return link._replace(brief=_brief(arrival, None if was_clone_disabled else last.node)) if arrival.node else link
 
 
 def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, moves: Sequence[Fact]) -> list[Fact]:

@@ -5,13 +5,13 @@ from ha_report.cluster.model.core import base_name
 from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state import impaired_resources, is_fence_device_down
 from ha_report.results.finding import Finding
-from ha_report.times import microseconds
+from ha_report.times import SECOND, microseconds
 
 
 def is_older_than_logs(data: ClusterData, time_us: int) -> bool:
     """Return whether a time is before the first line of all logs, so that only a status output or the CIB records it."""
     begin = _begin_of_logs(data)
-    return begin is not None and time_us < begin
+    return begin is not None and time_us < begin - begin % SECOND  # records have whole seconds
 
 
 @per_cluster

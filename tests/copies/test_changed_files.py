@@ -1,0 +1,12 @@
+"""How the files that changed around a failure are told."""
+
+from ha_report.cluster.changes.model import FILE, Change
+from ha_report.incidents.story.changes import _batches, _summary_sentence
+from ha_report.times import SECOND
+
+
+def test_files_that_changed_one_after_another_are_told_with_the_last_time():
+    first = Change(1_798_560_000 * SECOND, FILE, "modified", "/etc/a.conf", node="elm")
+    last = first._replace(time_us=first.time_us + 7 * SECOND, subject="/etc/b.conf")
+    (batch,) = _batches([first, last])
+    assert ":07" in _summary_sentence(batch).partition("were changed on elm, the last of them at ")[2]
