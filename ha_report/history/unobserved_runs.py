@@ -24,7 +24,14 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
-from ha_report.cluster.time_tolerances import COLLECTION_DURATION, NEW_MEMBERSHIP, ONE_GATHERING, ROUND_TRIP, ROUNDING
+from ha_report.cluster.time_tolerances import (
+    COLLECTION_DURATION,
+    NEW_MEMBERSHIP,
+    ONE_GATHERING,
+    ROUND_TRIP,
+    ROUNDING,
+    SETTLED,
+)
 from ha_report.history.absences import absence_at, absences_of, is_view_of_minority
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.log_times import merge_spans
@@ -39,7 +46,8 @@ from ha_report.history.model import (
 )
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import ClusterStatus, recorded_operation_times, statuses
-from ha_report.history.time_bounds import last_of
+from ha_report.history.time_bounds import first_of, is_later, last_of
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 
 SpanUs = tuple[int, int]
 
@@ -53,6 +61,7 @@ _DC_OR_ELECTION_STATES = (
     "S_TRANSITION_ENGINE",
     "S_IDLE",
 )
+_TAILS = (SERVICE_LOGS_FILE, "boot_ends.txt")
 _OPERATION_KINDS = ("operation-requested", "operation-started", "operation-result")
 
 
@@ -325,10 +334,25 @@ def _logged_spans(data: ClusterData, node: str) -> list[SpanUs]:
     """Return the spans of a node's log.  An idle node logs nothing, so a log collected with a status is open-ended."""
     spans = history_of(data).times.spans_of(node)
     times = [(first_us - COLLECTION_DURATION, last_us + COLLECTION_DURATION) for first_us, last_us in spans]
+    if times and (gathered_us := gathered_since_us(data)) and spans[0][0] >= gathered_us and _has_older_events(data):
+        times[0] = max(times[0][0], gathered_us - SETTLED), times[0][1]  # it was cut there, and not idle
     status_files = {snapshot.file for snapshot in data.snapshots}
     if times and any(file.node == node and file.path in status_files for file in data.inputs):
         times[-1] = times[-1][0], END_OF_TIME
     return merge_spans(times)
+
+
+@per_cluster
+def gathered_since_us(data: ClusterData) -> int | None:
+    """Return when the logs begin.  The tails of services' logs and of earlier boots may be older, and do not count."""
+    logs = (entry for entry in data.inputs if entry.is_log and not entry.path.endswith(_TAILS))
+    return first_of(*(entry.first_time_us for entry in logs))
+
+
+@per_cluster
+def _has_older_events(data: ClusterData) -> bool:
+    tails = (entry for entry in data.inputs if entry.events and entry.path.endswith(_TAILS))
+    return any(is_later(gathered_since_us(data), entry.first_time_us or END_OF_TIME) for entry in tails)
 
 
 @per_cluster

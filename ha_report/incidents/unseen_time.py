@@ -7,9 +7,8 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.log_times import merge_spans
-from ha_report.history.unobserved_runs import SpanUs, unlogged_spans
+from ha_report.history.unobserved_runs import SpanUs, gathered_since_us, unlogged_spans
 from ha_report.incidents.client_services import ClientService
-from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 
 
 def unseen_us(data: ClusterData, service: ClientService, period: SpanUs, counted: Iterable[SpanUs]) -> int:
@@ -52,13 +51,9 @@ def _without(spans: Iterable[SpanUs], removed: Iterable[SpanUs]) -> Iterator[Spa
 
 def covered_period(data: ClusterData, asked: Window) -> tuple[int, int] | None:
     """Return the part of `asked` from the first line of the logs to the end of the files; None without logs."""
-    # The tails of the services' own logs and of earlier boots may reach back before the period that was gathered.
-    logs = (
-        entry for entry in data.inputs if entry.is_log and not entry.path.endswith((SERVICE_LOGS_FILE, "boot_ends.txt"))
-    )
-    begins = [entry.first_time_us for entry in logs if entry.first_time_us]
+    gathered_us = gathered_since_us(data)
     first_us, last_us = data.window_us
-    if not begins or first_us is None or last_us is None:
+    if gathered_us is None or first_us is None or last_us is None:
         return None
-    begin_us, end_us = max(min(begins), asked.begin_us or first_us), min(last_us, asked.end_us or last_us)
+    begin_us, end_us = max(gathered_us, asked.begin_us or first_us), min(last_us, asked.end_us or last_us)
     return (begin_us, end_us) if begin_us < end_us else None

@@ -136,13 +136,14 @@ def _obstacle_links(
     main = incident.main_outage
     holds = main is not None and main.end is None
     time = Bounds() if holds else at(last_of(course.stranded.time_us, troubles[0].link.time.time_us))
+    fault_us = troubles[0].link.time.time_us or END_OF_TIME
     lost = {fact.id for fact in incident.troubles}
     for statement in course.obstacles:
         if lost.issuperset(statement.facts):
             continue
         fact = fact_with_id(data, statement.facts[0])
         link = link_of(LinkRole.OBSTACLE, time, statement, [fact])
-        if not holds and fact.kind is FactKind.BANNED and is_later(fact.time_us, troubles[0].link.time.time_us):
+        if not holds and fact.kind is FactKind.BANNED and is_later(fact.time_us, fault_us):
             failed_us = fact_with_id(data, fact.follows).time_us if fact.follows else None
             link = link._replace(time=at(last_of(fact.time_us, failed_us)))
         elif fact.kind in OUTAGES:

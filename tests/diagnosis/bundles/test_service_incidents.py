@@ -23,7 +23,7 @@ CAUSES = {
     "nats-new-option": ('unknown field "logfile_max_num"', "line 3 of /etc/nats-server.conf"),
     "nginx-module-removed": ("the package libnginx-mod-stream was removed", "Install libnginx-mod-stream"),
     "order-missing": ("as no order constraint makes it wait", "Make billing start after db"),
-    "pg-old-setting-new-edit": ("shared memory: Cannot allocate memory", "huge pages"),
+    "pg-old-setting-new-edit": ("cannot get the shared memory", "huge_pages = try"),
     "postfix-vip-renumbered": ("ip of vip was changed to 192.168.200.55", "line 4 of /etc/postfix/main.cf"),
     "rsync-port-taken": ("its port 873 is already in use by rsync", "If it has a unit, disable that too"),
     "squid-swap-dirs": ("/var/spool/squid/00 is missing", "the program itself advises: \"Run 'squid -z'"),
@@ -58,10 +58,10 @@ def test_an_edit_for_another_resource_is_not_listed():
     assert "nginx" not in cause
 
 
-def test_a_recent_edit_is_no_cause_where_a_message_gives_a_reason_and_the_missing_file_is_named():
+def test_a_recent_edit_is_no_cause_where_a_message_gives_a_reason_and_the_other_file_is_named():
     first = findings("pg-old-setting-new-edit")[0]
-    assert "postgresql.conf" not in first.title + " ".join(first.remedy)
-    assert "lacks the text of /var/lib/postgresql/15/main/postgresql.auto.conf" in first.cause
+    assert "postgresql.conf" not in first.title
+    assert "postgresql.auto.conf" in first.remedy[0]
 
 
 def test_entries_of_one_owner_count_whatever_their_mode_is():

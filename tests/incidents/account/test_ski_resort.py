@@ -43,3 +43,8 @@ def test_enabling_the_fence_device_is_a_repair():
 
 def test_an_old_line_of_a_service_does_not_lengthen_the_period_without_failures():
     assert "cover 2026-12-29 16:01:47" in run("show", "healthy-maintenance", "--all")
+
+
+def test_the_tail_of_an_earlier_boot_does_not_prove_that_a_service_ran_nowhere_else():
+    [incident] = json.loads(run("list", "slow-stop-fence", "--format", "json"))["incidents"]
+    assert "passdb could not stop" in incident["title"]

@@ -160,7 +160,7 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
             severity="warning" if bans_current_node else "notice",
             confidence=CERTAIN,
             title=Phrase(
-                "{name} {what}, because of constraints that an earlier move left behind",
+                "{name} {what}, because of constraints that an earlier move or ban left behind",
                 name=name,
                 what=listed(clauses),
             ),
