@@ -16,8 +16,11 @@ max_sar_days=7
 
 # Prints the last 100 boots that the journal has, with times in UTC.  journalctl is asked once, as it opens every file.
 journal_boots() {
+    local boots_scope=''
     if [ -s "$work/boots" ]; then cat "$work/boots"; return; fi
-    ! have journalctl || TZ=UTC journalctl -q --no-pager --list-boots | tail -n 100 | tee "$work/boots.new"
+    # In a user's own journal, each boot seems to begin with that user's first entry.
+    [ "${own_id:-$(id -u)}" = 0 ] || boots_scope=--system
+    ! have journalctl || TZ=UTC journalctl -q --no-pager --list-boots ${boots_scope:+"$boots_scope"} | tail -n 100 | tee "$work/boots.new"
     [ ! -s "$work/boots.new" ] || mv "$work/boots.new" "$work/boots"
 } 2>/dev/null
 

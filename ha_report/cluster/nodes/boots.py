@@ -95,10 +95,23 @@ def _node_boots(data: ClusterData, node: str) -> list[Boot]:
 def _listed_boots(data: ClusterData, node: str) -> list[ListedBoot]:
     """Return the boots in the lists of the journal and of wtmp, each once."""
     boots: list[ListedBoot] = []
-    for row in sorted(system_of(data, node).boots, key=lambda row: (row.first_us, row.last_us is None)):
+    rows = sorted(system_of(data, node).boots, key=lambda row: (row.first_us, row.last_us is None))
+    if _journal_begins_late(rows):
+        rows.pop()
+    for row in rows:
         if not boots or not _is_listed_again(boots[-1], row):
             boots.append(row)
     return boots
+
+
+def _journal_begins_late(boots: list[ListedBoot]) -> bool:
+    """Say whether the journal's only boot begins long after the last one in wtmp.
+
+    Its time is then that of the first entry that was kept, or that a user other than root may read.
+    """
+    if len(boots) <= 1 or any(row.last_us is not None for row in boots[:-1]):
+        return False
+    return boots[-1].last_us is not None and boots[-1].first_us - boots[-2].first_us > SAME_BOOT
 
 
 def _is_listed_again(earlier: ListedBoot, row: ListedBoot) -> bool:

@@ -100,3 +100,10 @@ def test_sar_prints_the_samples_of_the_window_but_no_file_of_an_earlier_month(no
     assert ("%sio" in said) == Path("/proc/pressure/io").exists()
     os.utime(day, (time.time() - 28 * 86400,) * 2)
     assert node.sh("sar_reports") == ""
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+@pytest.mark.parametrize(("user_id", "last_option"), [(0, "--list-boots"), (1000, "--system")])
+def test_boots_are_not_taken_from_the_journal_of_a_user_alone(node, shell, user_id, last_option):
+    said = node.sh(f'journalctl() {{ echo "$@"; }}; own_id={user_id}; journal_boots', shell)
+    assert said.split()[-1] == last_option

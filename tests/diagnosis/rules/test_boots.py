@@ -284,3 +284,13 @@ def test_a_partition_without_quorum_does_not_make_a_working_node_unclean(read):
     working = PEER + PEER.replace("02:00:01", "02:01:00")
     periods = history_of(read("".join(sorted((RUNNING + alone).splitlines(keepends=True))), working)).nodes["node01"]
     assert [period.state for period in periods] == [Membership.ONLINE]
+
+
+@pytest.mark.parametrize(("in_wtmp", "has_booted"), [("01:00:00", False), ("02:01:08", True)])
+def test_a_journal_that_begins_long_after_the_boot_in_wtmp_shows_no_reboot(read, in_wtmp, has_booted):
+    boots = (
+        "# ha-report: boots\n"
+        f"0 {'a' * 32} Mon 2026-11-23 02:01:10 UTC Mon 2026-11-23 02:01:20 UTC\n"
+        f"reboot   system boot  6.1.0   Mon Nov 23 {in_wtmp} 2026   still running\n"
+    )
+    assert bool(boots_by_node(read(RUNNING, PEER, boots=boots))) is has_booted
