@@ -106,3 +106,9 @@ def test_all_outputs_have_the_changes_without_old_and_new_passwords(tmp_path):
     assert texts["index.html"].partition('id="timeline')[2].count(" for web") >= 2
     everything = "".join(texts.values()) + frame.to_csv()
     assert [password for password in ("Tr0ub4dor", "c0rrectHorse") if password in everything] == []
+
+
+@pytest.mark.parametrize(("folder", "is_named"), [("/var/lib/ha-report", False), ("/opt/tools", True)])
+def test_automatic_collection_is_not_a_change(read, folder, is_named):
+    data = read(*RAN, sudo(595, "gather").replace("/usr/bin", folder), *FAILS, files=CIB)
+    assert ("ran sudo gather" in clues(data, findings_of(data)[0], "done")) is is_named
