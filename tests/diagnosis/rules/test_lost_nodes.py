@@ -119,3 +119,23 @@ def test_each_link_has_its_own_finding_and_one_that_is_still_down_leads(tmp_path
     back = ("10:00:09", "[KNET  ] rx: host: 2 link: 1 is up")
     found = findings(tmp_path, second, LINK, back)
     assert [(each.title[:6], each.claim.over_us is None) for each in found] == [("Link 0", True), ("Link 1", False)]
+
+
+@pytest.mark.parametrize(
+    ("status_time", "is_fenced", "is_over"),
+    [("10:09:00", False, True), ("10:02:00", False, False), ("10:02:00", True, True)],
+)
+def test_a_lost_link_is_over_if_a_later_status_has_both_nodes(tmp_path, status_time, is_fenced, is_over):
+    fencing = "\nFencing History:\n* reboot of blue successful: delegate=red, client=pacemaker-controld.9, origin=red, completed='2026-05-04 10:00:30Z'\n"
+    (tmp_path / "corosync.conf").write_text(
+        "totem {\n version: 2\n}\nnodelist {\n node {\n name: red\n nodeid: 1\n }\n node {\n name: blue\n nodeid: 2\n }\n}\n"
+    )
+    (tmp_path / "status.txt").write_text(
+        "Stack: corosync\nCurrent DC: red (version 2.1.5) - partition with quorum\n"
+        f"Last updated: Mon May  4 {status_time} 2026\n2 nodes configured\n\nOnline: [ red blue ]\n"
+        + (fencing if is_fenced else "")
+    )
+    (tmp_path / "messages").write_text(f"2026-05-04T10:00:02+0000 red corosync[7]:  {NO_LINK[1]}\n")
+    [finding] = [finding for finding in diagnosed(tmp_path) if "last link to blue" in finding.title]
+    assert (finding.claim.over_us is not None) is is_over
+    assert any("Check whether blue is running" in step for step in finding.remedy) is not is_over

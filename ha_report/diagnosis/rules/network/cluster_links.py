@@ -23,7 +23,10 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.link_status import link_statuses
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, name_if_known, node_names
+from ha_report.cluster.nodes.node_views import last_views
+from ha_report.cluster.time_tolerances import LONGEST_TOKEN
 from ha_report.diagnosis.advice import LINKS, networking, watch_attributes
+from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps
 from ha_report.diagnosis.causes.cause import Cause
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.causes.network_cards import card_fault
@@ -44,6 +47,8 @@ from ha_report.facts.network_episodes import (
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import current_away_periods
 from ha_report.history.later_recovery import cluster_recovered_after
+from ha_report.history.model import AWAY_STATES
+from ha_report.history.periods import history_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
@@ -226,7 +231,20 @@ def _no_link_finding(data: ClusterData, event: Event) -> Finding:
         ),
         verify=(LINKS,),
     )
+    if event.time_us is not None and (back_us := _reunited_us(data, event.writer, peer, event.time_us)):
+        steps = tuple(previous_boot_steps(data, peer, event.time_us))
+        finding = finding._replace(parts=(), remedy=steps, claim=Claim(over_us=back_us))
     return with_decision(data, TroubleKind.LINK, finding)
+
+
+def _reunited_us(data: ClusterData, node: str | None, peer: str, lost_us: int) -> int | None:
+    """Return when a status shows both ends of a lost link as members, after the cluster must have noticed the loss."""
+    away = (period.begin_us for period in history_of(data).nodes.get(peer, ()) if period.state in AWAY_STATES)
+    noticed_us = min([lost_us + LONGEST_TOKEN, *(begin_us for begin_us in away if begin_us and begin_us > lost_us)])
+    later = [view for view in last_views(data) if view.is_after(noticed_us)]
+    if later and all(node in view.members and peer in view.members for view in later):
+        return later[0].snapshot.time_us
+    return None
 
 
 def _peer(data: ClusterData, node_id: str) -> str:
