@@ -15,6 +15,7 @@ from collectors.watch.recorder_service import UNIT_TEXT
 from ha_report.errors import UserError
 
 HOME = Path("/var/lib/ha-report")
+SUDOERS = Path("/etc/sudoers.d/ha-report")  # as in node.sh
 HERE = Path(__file__).parent
 NODE_LIMIT_S = 60
 REFUSED = 69  # the exit status of node.sh when its last line says what the node lacks

@@ -2,6 +2,7 @@
 
 import io
 import os
+import shlex
 import shutil
 import sys
 import syslog
@@ -62,14 +63,39 @@ def on(keep: int, then: Path | None, ssh_options: tuple[str, ...], *, record: bo
     for node, problem in problems.items():
         click.echo(f"ha-report: {node}: {problem}", err=True)
     if problems:
-        raise UserError(
-            "Automatic collection was not enabled, because all nodes need it.\nFix the errors above, then run: ha-report watch on"
-        )
+        options = _options_of_on(keep, then, record=record, vendor_traces=vendor_traces)
+        raise _not_enabled_error([node for node in members if node not in problems], options, ssh_options)
     click.echo(
         f"Automatic collection is on. After a failure, {', '.join(members)} will gather a bundle into {installation.HOME / BUNDLES_FOLDER}."
     )
     if record:
         _start_recorders(access, members)
+
+
+def _options_of_on(keep: int, then: Path | None, *, record: bool, vendor_traces: bool) -> list[str]:
+    options = [] if keep == DEFAULT_BUNDLES_KEPT else ["--keep", str(keep)]
+    if then:
+        options += ["--then", str(then)]
+    if record:
+        options.append("--record")
+    if not vendor_traces:
+        options.append("--no-vendor-traces")
+    return options
+
+
+def _not_enabled_error(installed_on: list[str], options: list[str], ssh_options: tuple[str, ...]) -> UserError:
+    """Say how to retry, and which files remain.  They are not removed, as an earlier `watch on` may need them."""
+    ssh_words = [word for option in ssh_options for word in ("-X", option)]
+    lines = [
+        "Automatic collection was not enabled, because all nodes need it.",
+        f"Fix the errors above, then run: ha-report watch {shlex.join(['on', *options, *ssh_words])}",
+    ]
+    if installed_on:
+        lines += [
+            f"{installation.HOME} and {installation.SUDOERS} remain on {', '.join(installed_on)}.",
+            f"To remove them, along with any bundles, run: ha-report watch {shlex.join(['off', *ssh_words])}",
+        ]
+    return UserError("\n".join(lines))
 
 
 def _start_recorders(access: Access, members: tuple[str, ...]) -> None:
@@ -123,7 +149,9 @@ def list_bundles() -> None:
         click.echo("Automatic collection is off. To enable it, run: ha-report watch on")
     else:
         bundles = one_bundle_per_incident.bundles_in(folder)
-        click.echo("\n".join(map(str, bundles)) or "Nothing has failed since automatic collection was enabled.")
+        click.echo(
+            "\n".join(map(str, bundles)) or "This node has no bundles yet. Other nodes may: run this on each of them."
+        )
     click.echo(recorder_service.recorder_state(records), err=True)
 
 

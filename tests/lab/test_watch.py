@@ -66,7 +66,7 @@ def wait_for_bundle(lab, node, within_s=600):
 @pytest.mark.usefixtures("with_pcs")
 def test_a_failure_gives_one_bundle_and_off_leaves_nothing(watching):
     lab, before = watching
-    assert bundles(lab, "node01") == ["Nothing has failed since automatic collection was enabled."]
+    assert bundles(lab, "node01") == ["This node has no bundles yet. Other nodes may: run this on each of them."]
     lab("exec", "node01", "sh", "-c", PLANT_LINK)
     for _ in range(3):
         lab("exec", "node01", "sh", "-c", KILL)

@@ -25,7 +25,10 @@ def test_an_empty_list_says_whether_it_is_switched_on(home):
         == "Automatic collection is off. To enable it, run: ha-report watch on\n"
     )
     home.mkdir()
-    assert CliRunner().invoke(watch, ["list"]).stdout == "Nothing has failed since automatic collection was enabled.\n"
+    assert (
+        CliRunner().invoke(watch, ["list"]).stdout
+        == "This node has no bundles yet. Other nodes may: run this on each of them.\n"
+    )
 
 
 def test_the_latest_bundle_is_listed_last(home):
@@ -47,3 +50,14 @@ def test_a_recorder_alone_is_no_sign_that_nothing_has_failed(home):
     result = CliRunner().invoke(watch, ["list"])
     assert result.stdout.startswith("Automatic collection is off")
     assert "The recorder is running" in result.stderr
+
+
+def test_a_failed_installation_says_what_remains_and_repeats_the_options(monkeypatch):
+    monkeypatch.setattr("ha_report.commands.watch._members", lambda _access: ("red", "blue"))
+    monkeypatch.setattr(installation, "switch_on", lambda *_, **__: {"blue": "sudo is not installed"})
+    options = "--keep 9 --then /opt/page --record --no-vendor-traces -X '-p 2222'"
+    result = CliRunner().invoke(watch, f"on {options}")
+    assert result.exit_code == 1
+    assert f"then run: ha-report watch on {options}\n" in result.stderr
+    assert "/etc/sudoers.d/ha-report remain on red." in result.stderr
+    assert "ha-report watch off -X '-p 2222'\n" in result.stderr
