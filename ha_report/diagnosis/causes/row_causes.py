@@ -250,6 +250,8 @@ def _candidate_cause(
         for node in cluster_nodes(data)
         if candidate.everywhere or (candidate.test and TESTS[candidate.test].run(inquiry._replace(node=node)).holds)
     )
+    if symptom_match.logged and message == symptom_match.message:
+        message = None  # the row already cites its line
     return row._replace(
         basis=Basis.CONFIRMED if candidate.test else Basis.STATED,
         restates=False,
