@@ -119,7 +119,7 @@ def _outages_ended_by_status(data: ClusterData, name: str) -> Iterator[Fact]:
     """Yield the outages whose end no log has: only a later status shows the service running again."""
     if name in multi_node_resources(data) or not is_user_service(data, name):
         return
-    for before, after in pairwise(runs_of(data, FactKind.RAN).get(name, ())):
+    for before, after in pairwise(with_run_before_logs(data, FactKind.RAN, name)):
         begin, stop, found_us = before.fact.end, before.after, after.fact.time_us
         if after.first.is_exact or found_us is None:
             continue

@@ -3,6 +3,7 @@
 The cluster stops and monitors only what it has started, and the scheduler's plan names the node that a resource leaves.
 """
 
+from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
@@ -12,7 +13,16 @@ from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.departures import Departure
 from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_TOKEN
-from ha_report.history.model import Observation, PeriodCause, ResourcePeriod, State, has_exact_begin
+from ha_report.history.model import (
+    Membership,
+    NodePeriod,
+    Observation,
+    PeriodCause,
+    ResourcePeriod,
+    State,
+    begin_order,
+    has_exact_begin,
+)
 from ha_report.history.transitions import origin_of
 
 
@@ -26,13 +36,22 @@ def lost_resources(data: ClusterData, departure: Departure, silent_us: int) -> I
     """Yield the resources that the scheduler planned to take off a node that was lost or fenced."""
     decided_us = min(event.time_us for event in (*departure.reports, *departure.proof))
     until_us = min(departure.time_us + LONGEST_TOKEN, departure.back_us or END_OF_TIME)
-    state = State.STOPPED if departure.kind == "fenced" else State.POSSIBLY_RUNNING
+    state = State.POSSIBLY_RUNNING if departure.kind == "lost" else State.STOPPED
     for plan in between(events_of(data, "action-planned"), decided_us - CLOCK_SKEW, until_us):
         if origin_of(plan) == departure.node:
             source = Source(plan.file, plan.line)
             yield LostResource(
                 Observation(silent_us, plan.base_resource, departure.node, state, source, cause=PeriodCause.LOST_NODE)
             )
+
+
+def fenced_while_cut_off_us(departure: Departure, periods: Sequence[NodePeriod]) -> int | None:
+    """Return when a node was fenced whose own log shows that it had kept running apart from the others."""
+    if departure.kind != "cut off" or all(event.writer != departure.node for event in departure.proof):
+        return None
+    first = bisect_left(periods, departure.time_us, key=begin_order)
+    after = next((period for period in periods[first : first + 2] if period.state != Membership.CUT_OFF), None)
+    return after.begin_us if after and after.is_exact and after.state == Membership.FENCED else None
 
 
 def is_failed_monitor(data: ClusterData, result: Observation) -> bool:

@@ -16,7 +16,7 @@ from ha_report.cluster.time_order import known_times, with_times
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.history.dc_and_modes import node_mode_spans
 from ha_report.history.disabled_periods import REMOVED, disabled_or_removed_spans
-from ha_report.history.earlier_runs import lost_resources
+from ha_report.history.earlier_runs import fenced_while_cut_off_us, lost_resources
 from ha_report.history.log_times import LogTimes
 from ha_report.history.model import Membership, NodePeriod, Observation, ResourcePeriod, Span
 from ha_report.history.nodes import node_periods
@@ -108,6 +108,8 @@ def _timed_evidence(
         if departure.kind in ("lost", "fenced"):
             silent_us = _stopped_answering_us(data, departure)
             yield from ((silent_us, 0, lost) for lost in lost_resources(data, departure, silent_us))
+        elif fenced_us := fenced_while_cut_off_us(departure, nodes.get(departure.node, ())):
+            yield from ((fenced_us, 0, lost) for lost in lost_resources(data, departure, fenced_us))
     for name, spans in unwanted.items():
         for span in (span for span in spans if span.what == REMOVED):
             yield span.begin_us, 2, Removal(name, span, begins=True)
