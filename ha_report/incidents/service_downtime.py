@@ -16,6 +16,7 @@ from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.history.model import PeriodCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, first_of, within
+from ha_report.history.unobserved_runs import is_observed
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage, total_length
 from ha_report.incidents.trouble_pieces import onset_us
@@ -184,6 +185,9 @@ def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
     if cause.kind is FactKind.FAILED and cause.detail in ("stop", "demote"):
         cause = _check_before(data, cause, outage) or cause
     if cause.detail == "monitor" and outage.span[0] <= cause.span[1] < outage.begin.latest_us:
+        is_unpromoted = outage.kind is FactKind.NOT_PROMOTED and outage.lasts
+        if is_unpromoted and not is_observed(data, str(outage.resource), cause.span[1], outage.begin.latest_us):
+            return outage  # a node whose log is missing may have been promoted in between
         return outage._replace(begin=Bounds(outage.begin.earliest_us, cause.span[1]))
     return outage
 
