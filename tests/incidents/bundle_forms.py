@@ -61,6 +61,8 @@ def forms_of(bundle, rotation_s, scratch):
     if len(nodes) > 1:
         forms["skewed"] = logs, partial(with_slow_clock, nodes[-1])
         forms |= {node: ([path for path in files if path.parts[0] == node], unchanged) for node in nodes}
+    if not logs:
+        del forms["logs"]  # it would have no files
     for name, (paths, rewritten) in forms.items():
         for path in paths:
             copy = scratch / name / "bundle" / path
