@@ -48,6 +48,17 @@ def against_checkpoints(readings, whole):
                     yield f"{status.snapshot.file} has {name} {shown.state.value} on {shown.node}"
 
 
+def started_later(whole, rest, resource):
+    """Say whether a resource was still stopped when the other files end, wherever it runs in the end."""
+    end_us, by_node = rest.window_us[1], history_of(whole).periods.get(resource, {})
+    running = [periods for periods in by_node.values() if runs(periods[-1].state)]
+    return bool(end_us and running) and all(
+        (periods[-1].begin_us or 0) > end_us
+        and any(runs(period.state) is False and (period.confirmed_us or 0) >= end_us for period in periods)
+        for periods in running
+    )
+
+
 def turned_around(readings, whole, path):
     """Yield the states that become their opposite without a file, for the time at which the other files end."""
     rest = built(readings, lambda other: other != path)
@@ -62,7 +73,7 @@ def turned_around(readings, whole, path):
     nodes = () if members_of(whole).is_split else history_of(rest).nodes
     for names, question in ((history_of(rest).periods, is_down_now), (nodes, is_node_up)):
         for name in names:
-            if {question(whole, name), question(rest, name)} == {True, False}:
+            if {question(whole, name), question(rest, name)} == {True, False} and not started_later(whole, rest, name):
                 yield f"without {path}, {question.__name__} of {name} is {question(rest, name)}"
 
 
