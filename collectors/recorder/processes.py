@@ -118,10 +118,16 @@ def descriptors_of(pid: int) -> dict[int, str]:
 def users_of(names: Collection[str]) -> Iterator[tuple[int, int]]:
     """Yield each process and descriptor that has one of these files open, as far as a short search gets."""
     deadline_s = time.thread_time() + _SEARCH_CPU_S
-    for pid in reversed(numbers_in("/proc") if names else []):
+    for pid in _from_both_ends(numbers_in("/proc") if names else []):
         if time.thread_time() > deadline_s:
             return
         yield from ((pid, number) for number, name in descriptors_of(pid).items() if name in names)
+
+
+def _from_both_ends(pids: list[int]) -> Iterator[int]:
+    """Yield new and old processes in turn: a holder is most often a recent job or a daemon, not one of a crowd."""
+    for turn in range(len(pids)):
+        yield pids[turn // 2] if turn % 2 else pids[-1 - turn // 2]
 
 
 def oldest_first(pids: Collection[int]) -> list[int]:
