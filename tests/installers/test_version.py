@@ -103,4 +103,6 @@ def test_a_checkout_that_was_never_installed_says_the_release(tmp_path):
 
 
 def test_the_changelog_names_the_release():
-    assert re.search(rf"^## {re.escape(RELEASE)}$", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)
+    assert re.search(
+        rf"^## {re.escape(RELEASE)} \(\d{{4}}-\d\d-\d\d\)$", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE
+    )
