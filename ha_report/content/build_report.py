@@ -60,13 +60,14 @@ def build_report(
     `findings` are ranked with the root cause first. `answers` say where each resource may run.
     With `chosen`, it has only the findings of that incident.
     """
+    from ha_report.content.incident_list.outage_state import with_outage_states  # noqa: PLC0415 - for the page
     from ha_report.content.incident_tabs import other_tabs, with_evidence_for_tabs  # noqa: PLC0415 - a terminal shows none
     from ha_report.content.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
     shown = with_evidence_for_tabs(data, with_evidence(data, _shown_findings(data, findings, chosen)))
     story_steps = with_change_steps(data, fact_steps(data))
     report = _base_report(data, shown, version, story_steps, chosen, all_findings=findings)
-    report.incidents = _entries(data, findings, report, chosen, latest=None)
+    report.incidents = with_outage_states(report, _entries(data, findings, report, chosen, latest=None))
     report.timeline = _focused_timeline(data, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(data, report)
     report.events, report.placement_answers = event_table_of(data), answers

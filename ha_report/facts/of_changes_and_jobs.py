@@ -20,6 +20,16 @@ def change_facts(data: ClusterData) -> dict[Change, Fact]:
     return dict(zip(distinct, sorted_with_ids(map(_change_fact, distinct)), strict=True))
 
 
+def change_of(data: ClusterData, fact: Fact) -> Change:
+    """Return the change behind a CHANGED fact."""
+    return _changes_by_id(data)[fact.id]
+
+
+@per_cluster
+def _changes_by_id(data: ClusterData) -> dict[str, Change]:
+    return {fact.id: change for change, fact in change_facts(data).items()}
+
+
 def all_change_facts(data: ClusterData) -> list[Fact]:
     """Return what was changed, in the cluster and on its nodes."""
     return list(change_facts(data).values())

@@ -14,9 +14,10 @@ from ha_report.facts.of_failures import failed_facts
 from ha_report.history.time_bounds import Bounds, first_of, within
 from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.client_services import family_of
+from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.linked_sets import representatives
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
-from ha_report.incidents.outage_phases import PhaseKind, phases_of
+from ha_report.incidents.outage_phases import phases_of
 from ha_report.incidents.planned_work import (
     first_shutdowns,
     is_meant_to_stop,

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 from itertools import chain
-from typing import NamedTuple
 
 from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -15,16 +14,17 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, NAMED_COMMAND_CHANGES_
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
+from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.client_services import family_of
+from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from ha_report.incidents.fence_races import delay_statement, delays_between, race_statements
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.nowhere_to_run import change_at, obstacles_during, why_nowhere
 from ha_report.incidents.outage_phases import (
     OutagePhase,
-    PhaseKind,
     PhaseStretch,
     maintenance_before,
     noticed_trouble,
@@ -39,27 +39,9 @@ from ha_report.wording.times import time_formatter
 
 MAX_OTHER_COURSES = 20  # each may take runs of the scheduler
 _WAITS = (PhaseKind.NOWHERE_TO_RUN, PhaseKind.FENCING)  # which can last until somebody steps in
+_DONE_BY_PEOPLE = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCING_CONFIRMED)
+_NOTABLE_SHARE = 0.2  # of an outage; a quick operation that took less does not explain it
 _REPAIR_COMMAND = lazy_compile(r"\b(?:crm\w*|pcs|stonith_admin) .*\b(?:cleanup|refresh|confirm|C)\b")
-
-
-class RecoveryCourse(NamedTuple):
-    """The course of one outage."""
-
-    service: str | None = None
-    begin: Bounds = Bounds()
-    phases: tuple[tuple[PhaseKind, Bounds], ...] = ()  # each with its length
-    longest: PhaseKind | None = None
-    reasons: tuple[Statement, ...] = ()  # what set the longest phase, and why the service had nowhere to run
-    obstacles: tuple[Statement, ...] = ()  # those of `reasons` that say why it had nowhere to run
-    stranded: Bounds = Bounds()  # when its longest time with nowhere to run began
-    race: tuple[Statement, ...] = ()
-    replication: tuple[Statement, ...] = ()  # whether SAP's replicas could take over
-    ended_by: Statement | None = None  # None: the cluster ended it unaided, it is not over, or the files do not say
-
-    @property
-    def delays(self) -> list[Statement]:
-        """The reasons other than the obstacles."""
-        return [reason for reason in self.reasons if reason not in self.obstacles]
 
 
 def course_of(data: ClusterData, incident: Incident) -> RecoveryCourse:
@@ -67,6 +49,16 @@ def course_of(data: ClusterData, incident: Incident) -> RecoveryCourse:
     outage = incident.main_outage
     course = _course_of_outage(data, incident, outage) if outage else RecoveryCourse()
     return course._replace(race=tuple(race_statements(data, incident)), replication=_replication(data, incident))
+
+
+def with_trigger(data: ClusterData, incident: Incident, course: RecoveryCourse, trigger_us: int) -> RecoveryCourse:
+    """Weigh the phases anew if the change that set a failure off came after the last good check."""
+    outage, begin_us = incident.main_outage, course.begin.earliest_us
+    detection_us = dict(course.phases).get(PhaseKind.DETECTION, Bounds()).latest_us
+    if not (outage and begin_us and detection_us and begin_us < trigger_us < begin_us + detection_us):
+        return course
+    dated = _course_of_outage(data, incident, outage, since_trigger_us=begin_us + detection_us - trigger_us)
+    return dated._replace(race=course.race, replication=course.replication)
 
 
 def other_courses_of(data: ClusterData, incident: Incident) -> tuple[RecoveryCourse, ...]:
@@ -77,12 +69,17 @@ def other_courses_of(data: ClusterData, incident: Incident) -> tuple[RecoveryCou
     return tuple(course for course in courses if course.phases)
 
 
-def _course_of_outage(data: ClusterData, incident: Incident, outage: ServiceOutage) -> RecoveryCourse:
+def _course_of_outage(
+    data: ClusterData, incident: Incident, outage: ServiceOutage, since_trigger_us: int | None = None
+) -> RecoveryCourse:
     phases = phases_of(data, incident, outage)
     if not phases:
         return RecoveryCourse()
-    longest = max(phases, key=lambda phase: phase_weight_us(phase.kind, phase.length))
-    explained = [phase for phase in phases if phase is longest or _is_notable(phase)]
+    weights_us = {phase.kind: phase_weight_us(phase.kind, phase.length) for phase in phases}
+    if since_trigger_us:
+        weights_us[PhaseKind.DETECTION] = since_trigger_us
+    longest = max(phases, key=lambda phase: weights_us[phase.kind])
+    explained = [phase for phase in phases if phase is longest or _is_notable(phase, weights_us[phase.kind])]
     if outage.end is None:  # what matters is what it still waits for
         explained = [phase for phase in phases if phase.kind in _WAITS and phase.last.end_us == data.window_us[1]]
     reasons = {phase.kind: tuple(_reasons(data, incident, outage, phase.longest)) for phase in explained}
@@ -90,16 +87,25 @@ def _course_of_outage(data: ClusterData, incident: Incident, outage: ServiceOuta
         service=outage.service,
         begin=outage.begin,
         phases=tuple((phase.kind, phase.length) for phase in phases),
+        weights_us=tuple(weights_us.values()),
+        since_trigger_us=since_trigger_us,
         longest=longest.kind,
         reasons=tuple(chain.from_iterable(reasons.values())),
         obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
         stranded=at(next((each.longest.begin_us for each in phases if each.kind is PhaseKind.NOWHERE_TO_RUN), None)),
         ended_by=_ending(data, incident, outage, phases) if outage.end else None,
+        is_unaided=PhaseKind.UNKNOWN not in weights_us and _ended_untouched(data, outage),
     )
 
 
-def _is_notable(phase: OutagePhase) -> bool:
-    return phase.kind is PhaseKind.NOWHERE_TO_RUN or likely_length_us(phase.length) >= QUICK_RECOVERY
+def _is_notable(phase: OutagePhase, weight_us: int) -> bool:
+    return phase.kind is PhaseKind.NOWHERE_TO_RUN or min(weight_us, likely_length_us(phase.length)) >= QUICK_RECOVERY
+
+
+def _ended_untouched(data: ClusterData, outage: ServiceOutage) -> bool:
+    if outage.end is None or outage.end.latest_us is None:
+        return False
+    return not facts_during(data, (order_of(outage.facts[0]), outage.end.latest_us), *_DONE_BY_PEOPLE)
 
 
 def _replication(data: ClusterData, incident: Incident) -> tuple[Statement, ...]:
@@ -122,7 +128,7 @@ def _reasons(
             yield from _membership_timeouts(data, trouble, stretch)
         elif not maintenance_before(data, trouble, outage):  # the account tells that as an obstacle
             yield from _monitor_settings(data, trouble)
-    elif (result := stretch.result) and stretch.operation_us > ROUNDING:
+    elif (result := stretch.result) and _is_slow(stretch.operation_us, outage):
         length = duration_text(stretch.operation_us / SECOND)
         words = {"operation": result.operation, "resource": result.resource, "length": length}
         if result.status == TIMED_OUT:
@@ -130,6 +136,11 @@ def _reasons(
         else:
             text = Phrase("The {operation} operation of {resource} took {length}", **words)
         yield Statement(text, (outage.facts[0].id,), distinct_sources(result))
+
+
+def _is_slow(operation_us: int, outage: ServiceOutage) -> bool:
+    share_us = _NOTABLE_SHARE * (outage.length.earliest_us or 0)
+    return operation_us >= QUICK_RECOVERY or operation_us > max(ROUNDING, share_us)
 
 
 def _fencing_reasons(data: ClusterData, incident: Incident, stretch: PhaseStretch) -> Iterator[Statement]:
@@ -223,5 +234,5 @@ def _may_release(data: ClusterData, action: Fact, service: str) -> bool:
     if action.resource and family_of(data, action.resource) != family_of(data, service):
         return False
     if action.how == COMMAND:
-        return _REPAIR_COMMAND.search(str(action.detail)) is not None
+        return _REPAIR_COMMAND.search(change_of(data, action).command_text) is not None
     return action.kind is FactKind.CLEANED_UP or action.how in (*CONFIGURATION_KINDS, TICKET)

@@ -1,10 +1,10 @@
 """Splits an outage into its phases."""
 
 from collections.abc import Iterator, Sequence
-from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_about, logged_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
@@ -15,24 +15,13 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset, absence_at
 from ha_report.history.log_times import merge_spans
 from ha_report.history.time_bounds import Bounds, first_of, last_of
+from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, total_length
 from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
 _RESULTS = ("operation-result", "action-confirmed", "action-failed")
 _MAX_PAUSES = 5  # that are explained in one outage; each may take a run of the scheduler
-
-
-class PhaseKind(Enum):
-    """What an outage was waiting for."""
-
-    DETECTION = "detection"
-    FENCING = "fencing"
-    STOPPING = "stopping"
-    NOWHERE_TO_RUN = "nowhere to run"
-    STARTING = "starting"
-    PROMOTING = "promoting"
-    UNKNOWN = "unknown"
 
 
 _KIND_BY_OPERATION = {
@@ -262,6 +251,8 @@ def _slow_notifications(data: ClusterData, work: Sequence[PhaseStretch], end_us:
 
 def _is_still_starting(data: ClusterData, outage: ServiceOutage, resource: str, requested_us: int) -> bool:
     """Say whether the files end during a start, rather than lack its result."""
+    if outage.end is None and any(state.role == "Starting" for state in states_of(data, resource)):
+        return True
     is_open = any(fact.resource == resource and fact.end == Bounds(requested_us, None) for fact in outage.facts)
     return is_open and _is_near_end_of_files(data, requested_us)
 

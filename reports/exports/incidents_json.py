@@ -9,7 +9,7 @@ from reports.exports.json_values import bounds_entry, iso_or_none, seconds_entry
 
 if TYPE_CHECKING:
     from ha_report.incidents.account.model import AccountLink
-    from ha_report.incidents.course import RecoveryCourse
+    from ha_report.incidents.course_model import RecoveryCourse
     from ha_report.wording.statements import Statement
     from reports.incident_list.model import IncidentEntry
 

@@ -58,7 +58,7 @@ def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) ->
     """Return the picture of an incident; None if it would only repeat the headline."""
     if entry is None:
         return None
-    bar = outage_bar(report, entry)
+    bar = outage_bar(entry)
     notes = notes_on_time(entry)
     if len(entry.account) <= 1 and not (bar or notes):
         return None
@@ -69,7 +69,7 @@ def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) ->
         source = next(iter(link.statement.sources), None)
         return LinkBox(link, account_row(link, clock), _detail(link, headlines), source)
 
-    links = list(_merged(_without_restated(entry.account)))
+    links = list(_merged([link for link in entry.account if not link.is_restated]))
     return AccountPicture(
         boxes=[box_of(link) for link in main_links(links, MAX_BOXES)],
         whole_account=[box_of(link) for link in links] if len(links) > MAX_BOXES else [],
@@ -101,20 +101,6 @@ def has_only_circumstances(subject: Finding | Verdict) -> bool:
         return False
     clues = (clue for name, clues in finding.observed.parts.items() if name != "said" for clue in clues)
     return any(clue.place is not None for clue in clues)
-
-
-def _without_restated(links: Sequence[AccountLink]) -> list[AccountLink]:
-    """Leave out a state at the end of the files that an earlier link already shows."""
-    ongoing = {fact for link in links if link.holds and link.time.time_us for fact in link.statement.facts}
-    outages = {link.label for link in links if link.is_outage and link.role is LinkRole.FAULT}
-    if any(link.is_transfer for link in links):  # it ran in between
-        outages.clear()
-
-    def is_restated(link: AccountLink) -> bool:
-        is_state = link.time.time_us is None and link.role is not LinkRole.FAULT and _detail(link, ()) is None
-        return is_state and (link.label in outages or ongoing.issuperset(link.statement.facts))
-
-    return [link for link in links if not is_restated(link)]
 
 
 def _merged(links: Sequence[AccountLink]) -> Iterator[AccountLink]:

@@ -75,14 +75,19 @@ def screen_rows(
     if entry is None:
         return []
     stated = {fact for line in report.state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
-    stated.update(fact for link in entry.account if link.time.time_us and link.holds for fact in link.statement.facts)
     headlines = {verdict.headline, verdict.sentence}
-    links = [link for link in entry.account if not _is_on_screen(link, stated, headlines)]
+    also_found = {finding.title for finding in report.also_found}
+    links = [
+        link
+        for link in entry.account
+        if not (link.is_restated or _is_on_screen(link, stated, headlines))
+        if link.kind or link.title not in also_found
+    ]
     others = [link for link in links if link.role is not LinkRole.FAULT or link.title not in headlines]
     if not (others and (has_fault or others[0].role is LinkRole.TRIGGER)):
         links = others
     clock = _clock(report.zone, is_dated=common_day(report.window) is None)
-    headlines.update(finding.title for finding in report.also_found)
+    headlines |= also_found
     rows = []
     for link in main_links(links, most):
         row = account_row(link, clock)

@@ -1,13 +1,9 @@
 """The words for an incident's downtime and recovery."""
 
-from collections.abc import Iterable
-
-from ha_report.cluster.time_tolerances import QUICK_RECOVERY
-from ha_report.incidents.course import RecoveryCourse
-from ha_report.incidents.model import ServiceOutage
-from ha_report.incidents.outage_phases import PhaseKind
+from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import duration_text
 from ha_report.wording.times import for_how_long, length_text
 from reports.incident_list.model import IncidentEntry
 
@@ -31,13 +27,6 @@ def downtime_text(entry: IncidentEntry) -> str:
     return length_text(entry.downtimes[0][1])
 
 
-def including_planned_stop(length: str, outages: Iterable[ServiceOutage]) -> str:
-    """Return the words for the length of outages, with a remark if a part of it was planned."""
-    if length and any(outage.includes_planned_stop for outage in outages):
-        return Phrase("{time} (including a planned stop)", time=length)
-    return length
-
-
 def services_text(entry: IncidentEntry) -> str:
     """Return the main service, and how many more were down: "web +2"."""
     names = [name for name, _ in entry.downtimes]
@@ -54,10 +43,14 @@ def phase_texts_by_kind(course: RecoveryCourse) -> dict[PhaseKind, str]:
     notable = {kind: length for kind, length in course.phases if length.latest_us and length.latest_us >= SECOND}
     if notable.keys() <= {PhaseKind.UNKNOWN}:
         return {}
-    return {
+    texts: dict[PhaseKind, str] = {
         kind: Phrase("{length} {phase}", length=length_text(length), phase=_PHASE_NAMES[kind])
         for kind, length in notable.items()
     }
+    if course.since_trigger_us and PhaseKind.DETECTION in texts:
+        words = {"phase": texts[PhaseKind.DETECTION], "length": duration_text(course.since_trigger_us / SECOND)}
+        texts[PhaseKind.DETECTION] = Phrase("{phase} ({length} after the trigger)", **words)
+    return texts
 
 
 def recovery_rows(course: RecoveryCourse) -> list[tuple[str, str]]:
@@ -91,7 +84,6 @@ def notable_recovery_rows(entry: IncidentEntry | None) -> list[tuple[str, str]]:
     """Return the rows for a first screen.  While an outage lasts, the findings say what keeps the service down."""
     if entry is None:
         return []
-    taken_us = sum(length.latest_us for _, length in entry.course.phases if length.latest_us)
-    if entry.lasts or taken_us < QUICK_RECOVERY:
+    if entry.lasts or entry.course.is_quick:
         return recovery_rows(RecoveryCourse(race=entry.course.race, replication=entry.course.replication))
     return recovery_rows(entry.course)

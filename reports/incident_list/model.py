@@ -1,13 +1,15 @@
 """An incident or a piece of planned work as plain data, for all outputs."""
 
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink
-from ha_report.incidents.course import RecoveryCourse
+from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import short_title
+
+OutageState = Literal["over", "recurs", "down", "unknown"]
 
 
 class IncidentEntry(NamedTuple):
@@ -29,6 +31,8 @@ class IncidentEntry(NamedTuple):
     proof: tuple[Evidence, ...] = ()  # of a finding's title; masking needs the lines that it quotes
     setback: str | None = None  # the title of the first obstacle with a cause of its own
     is_maintenance: bool = False  # the cluster would not have seen an outage
+    state: OutageState = "unknown"  # of the first service, in a complete report
+    has_partial_course: bool = False  # the phases are those of one outage among several
 
     @property
     def title(self) -> str:

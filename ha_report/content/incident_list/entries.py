@@ -4,6 +4,8 @@ from collections.abc import Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.content.summary.told_incident import leading_finding, opening_statement
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds
@@ -11,7 +13,8 @@ from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.interventions import was_carrying_out
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
-from ha_report.incidents.course import RecoveryCourse, course_of, other_courses_of
+from ha_report.incidents.course import course_of, other_courses_of
+from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.incidents.service_downtime import services_without_downtime
 from ha_report.incidents.their_findings import findings_by_number
@@ -20,6 +23,7 @@ from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 from reports.incident_list.model import IncidentEntry
 
+_FENCING_KINDS = (*FENCING_RESULTS, FactKind.FENCING_REQUESTED, FactKind.ABSENT)
 MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
 
 
@@ -39,7 +43,7 @@ def incident_entries(
         has_course = is_told or not incident.troubles or (latest is None and age < MAX_COURSES)
         course = course_of(data, incident) if has_course else RecoveryCourse()
         own_findings = by_number.get(incident.number, ())
-        entry = _incident_entry(data, incident, account_of(data, incident, own_findings, course), course)
+        entry = _incident_entry(data, incident, account_of(data, incident, own_findings, course))
         entry = entry._replace(finding=positions.get(id(leading_finding(own_findings))))
         if is_told:
             entry = entry._replace(other_courses=other_courses_of(data, incident))
@@ -64,7 +68,8 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
         end_us=incident.end_us,
         lasts=incident.lasts,
         downtimes=tuple(sorted(downtimes.items(), key=lambda pair: not main or pair[0] != main.service)),
-        response=_response(incident, account, was_stranded=False),
+        response=_response(data, account),
+        course=account.course,
         full_title=title,
         finding=None,
         account=account.links,
@@ -74,17 +79,13 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
     )
 
 
-def _incident_entry(
-    data: ClusterData, incident: Incident, account: IncidentAccount, course: RecoveryCourse
-) -> IncidentEntry:
+def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAccount) -> IncidentEntry:
     """Shorten an account to its fault, and the first setback that has a cause of its own."""
     fault = account.fault.finding
     later = (finding for link, finding in account.later_causes if link.role is not LinkRole.AFTERMATH)
     setback = next(filter(_gives_reason, later), None)
-    title = fault.title if fault else opening_statement(account, course).text
+    title = fault.title if fault else opening_statement(account).text
     return _entry(data, incident, account, title)._replace(
-        course=course,
-        response=_response(incident, account, was_stranded=bool(course.obstacles)),
         proof=tuple(line for finding in (fault, setback) if finding for line in finding.evidence),
         setback=setback.title if setback else None,
     )
@@ -102,15 +103,17 @@ def _planned_entry(data: ClusterData, work: Incident, sequels: Mapping[str, int 
     return entry
 
 
-def _response(incident: Incident, account: IncidentAccount, *, was_stranded: bool) -> str:
+def _response(data: ClusterData, account: IncidentAccount) -> str:
     """Say in a few words whom the cluster fenced, and where it brought the main service back."""
-    fenced = [str(fact.node) for fact in incident.troubles if fact.kind is FactKind.FENCED]
-    unfenced = [str(fact.node) for fact in incident.troubles if fact.kind is FactKind.FENCING_FAILED]
+    ids = (fact for link in account.links if link.kind in _FENCING_KINDS for fact in link.statement.facts)
+    told = [fact_with_id(data, fact_id) for fact_id in ids]
+    fenced = [str(fact.node) for fact in told if fact.kind is FactKind.FENCED]
+    unfenced = [str(fact.node) for fact in told if fact.kind is FactKind.FENCING_FAILED]
     words = []
     if fenced:
         words.append(Phrase("fenced {nodes}", nodes=listed(fenced)))
     elif unfenced:
         words.append(Phrase("could not fence {nodes}", nodes=listed(unfenced)))
-    if was_stranded:
+    if account.course.obstacles:
         words.append(Phrase("waited for a node"))
     return Phrase.joined([*words, *(link.brief for link in account.links if link.brief)], ", ")

@@ -2,10 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.changes.model import CONSTRAINT, TICKET
+from ha_report.cluster.changes.model import TICKET
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
-from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.content.postmortem import impact
 from ha_report.content.postmortem.blocks import bullets, paragraph
@@ -13,15 +12,13 @@ from ha_report.content.postmortem.cause import as_sentence, cause_blocks, has_ca
 from ha_report.content.postmortem.internal_details import without_user_names
 from ha_report.content.postmortem.prevention import prevention_statements
 from ha_report.content.postmortem.scope import PostmortemScope, scope_of
-from ha_report.facts.all_facts import fact_with_id, facts_during
+from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
-from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_down_now
-from ha_report.incidents.account.commands import is_cluster_command
+from ha_report.incidents.account.commands import constraint_of
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.model import Incident
-from ha_report.incidents.outage_phases import PhaseKind
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -36,7 +33,6 @@ from reports.incident_list.entry_texts import phase_texts
 
 UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")
 UNKNOWN_REPAIR = Phrase("As far as the records show, the cause has yet to be corrected.")
-_DONE_BY_PEOPLE = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCING_CONFIRMED)
 _FENCING_DEFINITION = Phrase("To fence a server is to force it off, so that another can safely take over.")
 _OBSTACLE_SUMMARIES = {
     FactKind.FENCING_FAILED: Phrase("a failure to force a server off (fencing)"),
@@ -104,9 +100,10 @@ def _summary_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
         yield interruption
     elif state.outages and not (scope.incident and scope.incident.end_us):
         yield Phrase("The incident is not known to be over.")
-    if recovery := _outcome_statement(scope):
-        yield recovery
-    if obstacle := _main_obstacle(scope):
+    obstacle, outcome = _main_obstacle(scope), _outcome_statement(scope)
+    if outcome and not (obstacle and scope.course.obstacles):
+        yield outcome
+    if obstacle:
         yield obstacle
     running = impact.running_services(scope)
     is_impaired = state.outages or state.hidden or state.disabled or state.flapping or state.degraded
@@ -123,7 +120,8 @@ def _main_obstacle(scope: PostmortemScope) -> Statement | None:
     for kind, text in _OBSTACLE_SUMMARIES.items():
         for link in links:
             fact = fact_with_id(scope.data, link.statement.facts[0])
-            if (FactKind.BANNED if "cli-ban-" in str(fact.detail) else link.kind) is kind and fact.how != "failures":
+            is_manual_ban = constraint_of(scope.data, fact).startswith("cli-ban-")
+            if (FactKind.BANNED if is_manual_ban else link.kind) is kind and fact.how != "failures":
                 if link.holds and scope.incident and any(outage.end is None for outage in scope.incident.outages):
                     return link.statement._replace(text=Phrase("The recovery is held up by {obstacle}", obstacle=text))
                 return link.statement._replace(text=Phrase("The recovery was held up by {obstacle}", obstacle=text))
@@ -137,10 +135,8 @@ def _outcome_statement(scope: PostmortemScope) -> Statement | None:
         return None
     if scope.course.obstacles:
         return statement_of(Phrase("For a time, no server was allowed to take over"), main.facts)
-    end_us = main.end.time_us
-    was_helped = end_us and facts_during(scope.data, (order_of(main.facts[0]), end_us), *_DONE_BY_PEOPLE)
     was_held_up = any(link.kind in (FactKind.FENCING_FAILED, FactKind.MAINTENANCE) for link in scope.account.links)
-    if was_helped or was_held_up or PhaseKind.UNKNOWN in dict(scope.course.phases):
+    if was_held_up or not scope.course.is_unaided:
         return None
     return statement_of(Phrase("The cluster brought it up automatically"), main.facts)
 
@@ -216,17 +212,8 @@ def _remaining_problems(scope: PostmortemScope) -> Iterator[str | Statement]:
     yield from _lost_redundancy(scope)
     yield from _broken_fence_devices(scope)
     is_unresolved = any(link.kind in (FactKind.BANNED, *OUTAGES) for link in lasting) or scope.report.state.flapping
-    if scope.incident and is_unresolved and has_cause(scope.finding):
-        last_us = max(map(order_of, scope.incident.troubles), default=scope.incident.span[0])
-        changes = facts_during(scope.data, (last_us, END_OF_TIME), FactKind.CHANGED)
-        if not any(_may_correct(change, scope.incident) for change in changes):
-            yield UNKNOWN_REPAIR
-
-
-def _may_correct(change: Fact, incident: Incident) -> bool:
-    """Say whether a change can have removed the cause.  Moving a service or clearing its failure does not."""
-    is_move = change.how == CONSTRAINT and any(word in str(change.detail) for word in ("cli-", " to move "))
-    return not incident.troubles or not (is_move or is_cluster_command(change))
+    if is_unresolved and has_cause(scope.finding) and scope.account.is_uncorrected:
+        yield UNKNOWN_REPAIR
 
 
 def _lost_redundancy(scope: PostmortemScope) -> Iterator[Statement]:

@@ -8,6 +8,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.content.postmortem.scope import PostmortemScope
 from ha_report.content.summary.healthy_headline import has_logs
+from ha_report.content.summary.past_outages import including_planned_stop
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -22,7 +23,6 @@ from ha_report.wording.resource_sentences import describe_total_downtime
 from ha_report.wording.slots import Slots
 from ha_report.wording.statements import Statement, describe_facts, statement_of
 from ha_report.wording.times import for_how_long, since_phrase, time_formatter, when_phrase
-from reports.incident_list.entry_texts import including_planned_stop
 
 _NOT_OVER = Phrase("The outage is not over")
 

@@ -8,13 +8,12 @@ from ha_report.content.postmortem.scope import PostmortemScope
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incidents.account.commands import command_of, constraint_of
 from ha_report.incidents.account.model import LinkRole
 from ha_report.translation import Phrase
 from ha_report.wording.statements import Statement, statement_of
 
-_STOP_BY_HAND = lazy_compile(
-    r" ran (?:sudo )?(?:systemctl (?:stop|restart|kill)|service \S+ (?:stop|restart)|p?kill(?:all)?) "
-)
+_STOP_BY_HAND = lazy_compile(r"(?:systemctl (?:stop|restart|kill)|service \S+ (?:stop|restart)|p?kill(?:all)?) ")
 
 
 def prevention_statements(scope: PostmortemScope) -> Iterator[Statement]:
@@ -36,7 +35,7 @@ def _measure(scope: PostmortemScope, role: LinkRole, fact: Fact) -> Phrase | Non
     if fact.kind is FactKind.FAILED and (fact.detail, fact.how) == ("stop", "timed out"):
         return Phrase("Test that {resource} stops within its time limit, also under load", resource=fact.resource)
     if role is LinkRole.TRIGGER and fact.how in NODE_KINDS and has_cause(scope.finding):
-        if _STOP_BY_HAND.search(str(fact.detail)):
+        if _STOP_BY_HAND.match(command_of(scope.data, fact)):
             return Phrase("Before stopping anything by hand that the cluster relies on, put the server in standby")
         return Phrase("Make such changes on a server in standby, and test the service there afterwards")
     if role is LinkRole.OBSTACLE:
@@ -54,7 +53,7 @@ def _measure_against_obstacle(scope: PostmortemScope, fact: Fact) -> Phrase | No
         return Phrase("End maintenance mode as soon as the work is done, and watch the services while it lasts")
     if fact.kind is FactKind.STANDBY or (fact.kind is FactKind.ABSENT and fact.how == "request"):
         return Phrase("Before taking a server out, check that the others can run every service; bring it back promptly")
-    if fact.detail and "cli-ban-" in fact.detail:
+    if constraint_of(scope.data, fact).startswith("cli-ban-"):
         return Phrase("Clear each manual move or ban when the work is done, or give it a lifetime")
     first = scope.incident.troubles[0] if scope.incident and scope.incident.troubles else fact
     if fact.kind is FactKind.FAILED and fact.detail == "start" and fact.node != first.node:

@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.course import RecoveryCourse
+from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.results.finding import Finding
@@ -21,7 +21,11 @@ class PostmortemScope(NamedTuple):
     report: Report
     incident: Incident | None = None  # None: the headline is about no incident
     account: IncidentAccount = IncidentAccount()
-    course: RecoveryCourse = RecoveryCourse()
+
+    @property
+    def course(self) -> RecoveryCourse:
+        """The course of the longest outage."""
+        return self.account.course
 
     @property
     def finding(self) -> Finding | None:
@@ -45,4 +49,4 @@ def scope_of(data: ClusterData, report: Report) -> PostmortemScope:
         return PostmortemScope(data, report)
     incident = incidents_of(data)[entry.number - 1]
     findings = findings_by_number(data, report.findings).get(entry.number, ())
-    return PostmortemScope(data, report, incident, account_of(data, incident, findings, entry.course), entry.course)
+    return PostmortemScope(data, report, incident, account_of(data, incident, findings, entry.course))

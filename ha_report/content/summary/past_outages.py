@@ -13,7 +13,6 @@ from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
 from ha_report.wording.resource_sentences import how_often
 from ha_report.wording.times import for_how_long, time_formatter
-from reports.incident_list.entry_texts import including_planned_stop
 from reports.summary.summary_data import StateLine
 from reports.text.formatting import list_text
 
@@ -65,3 +64,10 @@ def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) 
     else:
         text = Phrase.joined([longest.service, how_often(len(own))], ", ")
     return Phrase("{what}; also {names}", what=text, names=list_text(names[1:])) if names[1:] else text
+
+
+def including_planned_stop(length: str, outages: Sequence[ServiceOutage]) -> str:
+    """Return the words for the length of outages, with a remark if a part of it was planned."""
+    if length and any(outage.includes_planned_stop for outage in outages):
+        return Phrase("{time} (including a planned stop)", time=length)
+    return length

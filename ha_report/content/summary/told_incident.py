@@ -13,7 +13,7 @@ from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import fault_finding, is_about_fault, telling_findings
 from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.course import RecoveryCourse, course_of
+from ha_report.incidents.course import course_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.story.outdated import is_older_than_logs
 from ha_report.incidents.their_findings import incidents_about
@@ -56,9 +56,9 @@ def _is_mere_background(data: ClusterData, fault: Finding, later: Finding) -> bo
     return any(fact.kind is FactKind.ABSENT and fact.how == Onset.ABRUPT.value for fact in facts)
 
 
-def opening_statement(account: IncidentAccount, course: RecoveryCourse) -> Statement:
+def opening_statement(account: IncidentAccount) -> Statement:
     """Return the fault; if nothing failed, with what left the service with nowhere to run."""
-    fault = account.fault.link
+    fault, course = account.fault.link, account.course
     if fault.kind in OUTAGES and course.obstacles:
         last = course.obstacles[-1]
         return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
@@ -70,7 +70,7 @@ def incident_verdict(data: ClusterData, incident: Incident, findings: Sequence[F
     if finding := leading_finding(findings):
         return with_fault(data, finding_verdict(finding), incident, findings)
     course = course_of(data, incident)
-    opening = opening_statement(account_of(data, incident, (), course), course)
+    opening = opening_statement(account_of(data, incident, (), course))
     return Verdict(
         sentence=opening.text,
         severity="error",

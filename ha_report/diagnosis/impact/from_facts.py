@@ -1,18 +1,15 @@
 """Fills a finding's impact from the account of its incident."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from typing import Generic, NamedTuple, TypeVar
+from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster, per_window
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import MAX_FLAPPING_INTERVAL
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import with_effects
-from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import Fact, FactKind
-from ha_report.incidents.account.build_account import ordered_responses
-from ha_report.incidents.account.lasting_links import present_facts
+from ha_report.incidents.account.consequences import consequences_of
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.model import Incident
@@ -26,9 +23,7 @@ from ha_report.wording.statements import (
 )
 from ha_report.wording.times import TimeFormatter, for_how_long, time_formatter, when_phrase
 
-_Item = TypeVar("_Item")
-_UNAVAILABLE = (FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
-_FENCINGS = (FactKind.FENCED, FactKind.FENCING_REQUESTED)
+_TOLD_IN_TITLES = (FactKind.FENCED, FactKind.FENCING_REQUESTED, FactKind.RAN_TWICE)
 _MAX_QUOTED = 2  # lines for each sentence
 
 
@@ -61,59 +56,10 @@ def _impact_statements(data: ClusterData, finding: Finding, causes: Sequence[Fac
     if incident is None or all(fact.kind is FactKind.HELD for fact in causes):  # a state, and no part of an account
         yield from describe_facts((fact for fact in with_effects(data, causes) if fact.lasts), clock)
         return
-    followed = with_effects(data, causes)
-    twice = (fact for fact in followed if fact.kind is FactKind.RAN_TWICE and not fact.lasts)
-    yield from describe_facts(
-        (fact for fact in twice if fact.id not in finding.claim.facts and fact.span[1] >= incident.span[0]), clock
-    )
-    consequences = _consequences(data, incident)
-    keys = [*ids_of(followed), *dict.fromkeys(fact.resource for fact in causes if fact.resource)]
-    for link in consequences.responses.about(keys):
-        if not (link.kind in _FENCINGS and link.statement.facts[0] in finding.claim.facts):  # else the title has it
+    for link in consequences_of(data, incident).links_after(causes):
+        is_in_title = link.kind in _TOLD_IN_TITLES and link.statement.facts[0] in finding.claim.facts
+        if link.holds or not is_in_title:
             yield _with_time(link, clock)
-    present = consequences.present.about(keys)
-    if any(fact.kind is FactKind.DOWN for fact in present):
-        present = consequences.present.about([*keys, *_UNAVAILABLE])
-    yield from describe_facts(present, clock)
-
-
-class _Index(Generic[_Item]):
-    """Finds items by any of their keys, in their order.  An incident can have hundreds of links and findings."""
-
-    def __init__(self, items: Sequence[_Item], keys_of: Callable[[_Item], Iterable[object]]) -> None:
-        self._items = items
-        self._positions: dict[object, list[int]] = {}
-        for position, item in enumerate(items):
-            for key in keys_of(item):
-                self._positions.setdefault(key, []).append(position)
-
-    def about(self, keys: Iterable[object]) -> list[_Item]:
-        """Return the items that have one of the keys."""
-        positions = {position for key in keys for position in self._positions.get(key, ())}
-        return [self._items[position] for position in sorted(positions)]
-
-
-class _Consequences(NamedTuple):
-    responses: _Index[AccountLink]
-    present: _Index[Fact]
-
-
-def _consequences(data: ClusterData, incident: Incident) -> _Consequences:
-    known, key = _known_consequences(data), (incident.number, incident.facts[0].id)  # it is too large to be hashed
-
-    def keys_of(link: AccountLink) -> Iterable[object]:
-        return *link.statement.facts, fact_with_id(data, link.statement.facts[0]).resource
-
-    if key not in known:
-        responses = _Index(ordered_responses(data, incident), keys_of)
-        present = _Index(present_facts(data, incident), lambda fact: (fact.id, fact.resource, fact.kind))
-        known[key] = _Consequences(responses, present)
-    return known[key]
-
-
-@per_window
-def _known_consequences(_data: ClusterData) -> dict[tuple[int | None, str], _Consequences]:
-    return {}
 
 
 def _with_time(link: AccountLink, clock: TimeFormatter) -> Statement:

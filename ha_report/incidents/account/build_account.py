@@ -10,12 +10,19 @@ from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds, at, is_later, last_of
 from ha_report.incidents.account.commands import leaving_command
-from ha_report.incidents.account.interventions import repair_links, trigger_links
-from ha_report.incidents.account.lasting_links import lasting_links
-from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole, link_of
-from ha_report.incidents.account.responses import response_links
+from ha_report.incidents.account.consequences import consequences_of
+from ha_report.incidents.account.interventions import is_uncorrected, repair_links, trigger_links
+from ha_report.incidents.account.model import (
+    AccountLink,
+    ExplainedLink,
+    IncidentAccount,
+    LinkRole,
+    link_of,
+    position_of,
+)
 from ha_report.incidents.account.trouble_links import stop_link, trouble_links
-from ha_report.incidents.course import RecoveryCourse
+from ha_report.incidents.course import with_trigger
+from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.incidents.outage_phases import maintenance_before, noticed_trouble
@@ -24,15 +31,6 @@ from ha_report.translation import Phrase
 from ha_report.wording.statements import describe_start, statement_of
 from ha_report.wording.times import time_formatter
 
-_ROLES_AT_ONE_TIME = (
-    LinkRole.TRIGGER,
-    LinkRole.FAULT,
-    LinkRole.OBSTACLE,
-    LinkRole.REPAIR,
-    LinkRole.RESPONSE,
-    LinkRole.AFTERMATH,
-)
-
 
 def account_of(
     data: ClusterData, incident: Incident, findings: Sequence[Finding], course: RecoveryCourse
@@ -40,12 +38,12 @@ def account_of(
     """Return the account of an incident, given its findings.  That of planned work has no fault."""
     if incident.is_planned:
         opening = list(trigger_links(data, incident, None)) or [stop_link(incident, LinkRole.RESPONSE)]
-        links = *opening, *_consequences(data, incident)
+        links = *opening, *consequences_of(data, incident).links
         return IncidentAccount(tuple(map(ExplainedLink, links)))
     fault, *troubles = trouble_links(data, incident, findings)
-    triggers = sorted(_untold(trigger_links(data, incident, fault.finding), []), key=_position)
+    triggers = sorted(_untold(trigger_links(data, incident, fault.finding), []), key=position_of)
     repairs = list(_untold(repair_links(data, incident, course), triggers))
-    consequences = [link for link in _consequences(data, incident) if not _is_told(link, fault.link, repairs)]
+    consequences = [link for link in consequences_of(data, incident).links if not _is_told(link, fault.link, repairs)]
     consequences = [link for link in consequences if not _precedes(link, fault.link)]
     obstacles = list(_obstacle_links(data, incident, course, [fault, *troubles]))
     if obstacles and incident.lasts:  # these also say who put a node in standby
@@ -57,27 +55,28 @@ def account_of(
     told = [*triggers, *lasting, *(link for link in consequences if link.kind is FactKind.NO_QUORUM)]
     others = [*_maintenance_links(data, incident), *_untold(obstacles, told), *repairs, *consequences]
     later = sorted([*troubles, *map(ExplainedLink, others)], key=lambda each: _position_among(others, each.link))
-    return IncidentAccount((*map(ExplainedLink, triggers), fault, *later))
+    if changed_us := next((link.time.earliest_us for link in triggers if link.kind is FactKind.CHANGED), None):
+        course = with_trigger(data, incident, course, changed_us)
+    chain = _with_restated_marked([*map(ExplainedLink, triggers), fault, *later])
+    return IncidentAccount(tuple(chain), course, is_uncorrected(data, incident))
 
 
-def ordered_responses(data: ClusterData, incident: Incident) -> list[AccountLink]:
-    """Return what the cluster did, in order of time.  This part of an account needs no finding."""
-    return sorted(response_links(data, incident), key=_position)
-
-
-def _consequences(data: ClusterData, incident: Incident) -> list[AccountLink]:
-    return [*ordered_responses(data, incident), *lasting_links(data, incident)]
-
-
-def _position(link: AccountLink) -> tuple[int, int]:
-    return link.time.time_us or END_OF_TIME, _ROLES_AT_ONE_TIME.index(link.role)
+def _with_restated_marked(chain: Sequence[ExplainedLink]) -> Iterator[ExplainedLink]:
+    """Mark the states at the end of the files whose beginning has a link, too."""
+    begun = (link for link, _ in chain if (link.holds and link.time.time_us) or link.role is LinkRole.FAULT)
+    told = {fact for link in begun for fact in link.statement.facts}
+    for link, finding in chain:
+        is_reason = finding is not None or (link.role is LinkRole.OBSTACLE and link.is_outage)
+        is_state = link.time.time_us is None and link.role is not LinkRole.FAULT and not is_reason
+        is_restated = is_state and told.issuperset(link.statement.facts)
+        yield ExplainedLink(link._replace(is_restated=True) if is_restated else link, finding)
 
 
 def _position_among(others: Sequence[AccountLink], link: AccountLink) -> tuple[int, int]:
     """Place a node's return or exit after its fencing, which another node may have logged a moment later."""
-    time_us, rank = _position(link)
+    time_us, rank = position_of(link)
     if link.kind is FactKind.FENCING_NOTIFIED or (link.kind, link.role) == (FactKind.ABSENT, LinkRole.RESPONSE):
-        fencings = (_position(each)[0] for each in others if each.kind is FactKind.FENCED and each.node == link.node)
+        fencings = (position_of(each)[0] for each in others if each.kind is FactKind.FENCED and each.node == link.node)
         time_us = next((each + 1 for each in fencings if 0 < each - time_us <= FENCING_RESULT_SPREAD), time_us)
     return time_us, rank
 

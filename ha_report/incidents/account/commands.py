@@ -2,36 +2,54 @@
 
 import re
 
-from ha_report.cluster.changes.model import COMMAND
+from ha_report.cluster.changes.model import COMMAND, CONSTRAINT
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NAMED_COMMAND_CHANGES_CIB, SETTLED
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.files.safe_regex import lazy_compile
 
 _CONFIRM = lazy_compile(r"\b(?:stonith_admin (?:--confirm|-C)|pcs stonith confirm)[ =](\S+)")
 _CLEAN_UP = lazy_compile(r"\b(?:crm_resource .*(?:--cleanup|-C)|(?:crm|pcs) resource cleanup)\b")
 _STOP = lazy_compile(r"\bsystemctl stop (?:pacemaker|corosync)(?![\w-])|\b(?:crm|pcs) cluster stop\b")
 _START = lazy_compile(r"\bsystemctl start (?:pacemaker|corosync)(?![\w-])|\b(?:crm|pcs) cluster start\b")
-_CLUSTER_TOOL = lazy_compile(r" sudo (?:crm|pcs|cibadmin|stonith_admin)")
+_CLUSTER_TOOL = lazy_compile(r"(?:crm|pcs|cibadmin|stonith_admin)")
 
 
-def is_cluster_command(change: Fact) -> bool:
+def command_of(data: ClusterData, fact: Fact) -> str:
+    """Return the command that somebody ran; empty for any other fact."""
+    return change_of(data, fact).command_text if fact.how == COMMAND else ""
+
+
+def is_cluster_command(data: ClusterData, change: Fact) -> bool:
     """Say whether a change is the run of one of the cluster's tools, which shows in its effects."""
-    return change.how == COMMAND and _CLUSTER_TOOL.search(str(change.detail)) is not None
+    return _CLUSTER_TOOL.match(command_of(data, change)) is not None
+
+
+def constraint_of(data: ClusterData, fact: Fact) -> str:
+    """Return the id of the constraint that a ban or a change is about; empty for any other fact."""
+    if fact.kind is FactKind.CHANGED and fact.how == CONSTRAINT:
+        return change_of(data, fact).subject
+    return fact.detail if fact.kind is FactKind.BANNED and fact.detail else ""
 
 
 def confirming_command(data: ClusterData, confirmation: Fact) -> Fact | None:
     """Return the command that declared a node to be off."""
     commands = _commands_before(data, order_of(confirmation), NAMED_COMMAND_CHANGES_CIB, _CONFIRM)
-    return next((fact for fact in commands if confirmation.node in _CONFIRM.findall(str(fact.detail))), None)
+    return next((fact for fact in commands if confirmation.node in _CONFIRM.findall(command_of(data, fact))), None)
 
 
 def clearing_command(data: ClusterData, ban: Fact) -> Fact | None:
     """Return the clean-up of a resource that ended its ban."""
     commands = _commands_before(data, ban.span[1], NAMED_COMMAND_CHANGES_CIB, _CLEAN_UP)
     return next(
-        (fact for fact in commands if ban.resource in str(fact.detail).split() and order_of(fact) > order_of(ban)), None
+        (
+            fact
+            for fact in commands
+            if ban.resource in command_of(data, fact).split() and order_of(fact) > order_of(ban)
+        ),
+        None,
     )
 
 
@@ -50,4 +68,4 @@ def joining_command(data: ClusterData, absence: Fact) -> Fact | None:
 def _commands_before(data: ClusterData, time_us: int, reach_us: int, pattern: re.Pattern[str]) -> list[Fact]:
     """Return the matching commands shortly before a time, the latest first."""
     changes = facts_during(data, (time_us - reach_us, time_us + CLOCK_SKEW), FactKind.CHANGED)
-    return [fact for fact in reversed(changes) if fact.how == COMMAND and pattern.search(str(fact.detail))]
+    return [fact for fact in reversed(changes) if pattern.search(command_of(data, fact))]

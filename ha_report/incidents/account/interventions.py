@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, NODE_KINDS, TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING, SETTLED
@@ -11,19 +12,20 @@ from ha_report.facts.all_facts import fact_with_id, facts_during, facts_followin
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.incidents.account.commands import (
     confirming_command,
+    constraint_of,
     is_cluster_command,
     joining_command,
     leaving_command,
 )
-from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
+from ha_report.incidents.account.model import AccountLink, LinkRole, end_link, in_vain, link_of
 from ha_report.incidents.client_services import family_of
-from ha_report.incidents.course import RecoveryCourse
+from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.results.finding import Aspect, Finding
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
-from ha_report.wording.statements import describe_end, describe_start, group_similar, statement_of
+from ha_report.wording.statements import describe_start, group_similar, statement_of
 
 _MAX_TRIGGERS, _MAX_CHANGES, _MAX_CLEAN_UPS = 2, 3, 2  # the latest of each
 
@@ -109,7 +111,7 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
         return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
     has_ended = request.end != request.begin and request not in incident.facts
     is_return = has_ended and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
-    if is_return and (link := _end_link(LinkRole.TRIGGER, request)):
+    if is_return and (link := end_link(LinkRole.TRIGGER, [request])):
         return link
     change = change_at(data, request.time_us) or request
     return link_of(LinkRole.TRIGGER, request.begin, describe_start([change], None), [request])
@@ -135,11 +137,27 @@ def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) 
     yield from _clean_up_links(data, incident, ending)
 
 
+def is_uncorrected(data: ClusterData, incident: Incident) -> bool:
+    """Say whether no later change can have removed the cause of an incident."""
+    if not incident.troubles:
+        return all(order_of(change) < incident.span[0] for change in facts_of(data, FactKind.CHANGED)[-1:])
+    return _last_correction_us(data) < max(map(order_of, incident.troubles))
+
+
+@per_cluster
+def _last_correction_us(data: ClusterData) -> int:
+    """Return the time of the last change that did more than move a service or clear its failure."""
+    for change in reversed(facts_of(data, FactKind.CHANGED)):
+        if not (constraint_of(data, change).startswith("cli-") or is_cluster_command(data, change)):
+            return order_of(change)
+    return START_OF_TIME
+
+
 def _ending_links(data: ClusterData, ending: Fact) -> Iterator[AccountLink]:
     is_action = ending.end == ending.begin
     is_lifted = ending.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) or ending.how == "constraint"
     role = LinkRole.REPAIR if is_action or is_lifted else LinkRole.RESPONSE
-    if link := _action_link(data, role, [ending]) if is_action else _end_link(role, ending):
+    if link := _action_link(data, role, [ending]) if is_action else end_link(role, [ending]):
         text = Phrase("{what}, which let the service start again", what=link.statement.text)
         yield link._replace(statement=link.statement._replace(text=text), is_decisive=True)
 
@@ -166,7 +184,7 @@ def _changes_before(data: ClusterData, incident: Incident, end_us: int) -> list[
     edits = {source for fact in changes if fact.how == FILE for source in fact.sources}
 
     def is_repair(change: Fact) -> bool:
-        if change.how == COMMAND and (is_cluster_command(change) or edits.intersection(change.sources)):
+        if change.how == COMMAND and (is_cluster_command(data, change) or edits.intersection(change.sources)):
             return False
         if change.how in NODE_KINDS:
             return change.node in nodes
@@ -188,11 +206,7 @@ def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) 
             continue
         link = _action_link(data, LinkRole.REPAIR, facts)
         retried = {str(fact.resource) for fact in facts if last_failed_us.get((fact.resource, fact.node), 0) > time_us}
-        if retried:
-            words = {"what": link.statement.text, "resource": listed(sorted(retried))}
-            text = Phrase("{what}, but {resource} failed again", **words)
-            link = link._replace(statement=link.statement._replace(text=text))
-        yield link
+        yield in_vain(link, sorted(retried)) if retried else link
 
 
 def _action_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
@@ -202,10 +216,3 @@ def _action_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> Ac
         text = Phrase("{what} to confirm that {node} was off", what=what, node=facts[0].node)
         statement = statement_of(text, [*facts, command])
     return link_of(role, facts[0].begin, statement, facts)
-
-
-def _end_link(role: LinkRole, fact: Fact) -> AccountLink | None:
-    statement = describe_end([fact], None)
-    if statement is None or fact.end is None:
-        return None
-    return link_of(role, fact.end, statement, [fact])._replace(label=statement.text)

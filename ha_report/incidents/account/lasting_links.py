@@ -27,9 +27,8 @@ _HOLDS = (FactKind.BANNED, FactKind.HELD, FactKind.STANDBY)
 _OBSTACLES = (*_HOLDS, FactKind.MAINTENANCE, FactKind.NO_QUORUM, FactKind.FENCING_FAILED)
 
 
-def lasting_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
-    """Yield what holds at the end, outages first.  A ban is an obstacle while a service is down, and else aftermath."""
-    present = present_facts(data, incident)
+def lasting_links(data: ClusterData, incident: Incident, present: Collection[Fact]) -> Iterator[AccountLink]:
+    """Yield the links for some of the `present_facts`.  A ban is an obstacle while a service is down, and else aftermath."""
     is_down = any(fact.kind in OUTAGES for fact in present)
     is_service_down = any(fact.kind in OUTAGES and is_user_service(data, str(fact.resource)) for fact in present)
     statements = {each.text: each for each in describe_facts(present, time_formatter(data))}
@@ -48,7 +47,7 @@ def lasting_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
 
 
 def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
-    """Return the facts of the links that hold at the end."""
+    """Return the facts of the links that hold at the end, outages first."""
     failed = dict.fromkeys(fact.resource for fact in incident.troubles if fact.resource)
     holds = (hold for fact in incident.facts for hold in facts_following(data, fact, *_HOLDS))
     present = [

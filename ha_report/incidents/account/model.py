@@ -4,13 +4,17 @@ from collections.abc import Sequence
 from enum import Enum
 from typing import NamedTuple
 
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Evidence
 from ha_report.facts.effects import OUTAGES, TRANSFERS
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.results.finding import Finding
+from ha_report.translation import Phrase
 from ha_report.wording.labels import label_of
-from ha_report.wording.statements import Statement
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import Statement, describe_end
 
 
 class LinkRole(Enum):
@@ -24,6 +28,16 @@ class LinkRole(Enum):
     AFTERMATH = "aftermath"  # what it left wrong
 
 
+_ROLES_AT_ONE_TIME = (
+    LinkRole.TRIGGER,
+    LinkRole.FAULT,
+    LinkRole.OBSTACLE,
+    LinkRole.REPAIR,
+    LinkRole.RESPONSE,
+    LinkRole.AFTERMATH,
+)
+
+
 class AccountLink(NamedTuple):
     """One step of an account."""
 
@@ -35,6 +49,8 @@ class AccountLink(NamedTuple):
     node: str | None = None
     holds: bool = False  # it is still wrong when the files end
     states_time: bool = False  # the statement has its own times
+    tells_end: bool = False  # it is about the end of its facts, such as the return of an absent node
+    is_restated: bool = False  # a state at the end of the files that an earlier link already shows
     is_decisive: bool = False  # it let the service start again
     brief: str | None = None  # its words in a row of `list`
     downtime: Bounds = Bounds()  # of the outage that it ended
@@ -63,6 +79,8 @@ class IncidentAccount(NamedTuple):
     """The links of an incident, from its trigger to what it left behind."""
 
     explained_links: tuple[ExplainedLink, ...] = ()
+    course: RecoveryCourse = RecoveryCourse()  # of its longest outage
+    is_uncorrected: bool = False  # nothing that could remove the cause was changed after the last trouble
 
     @property
     def links(self) -> tuple[AccountLink, ...]:
@@ -80,11 +98,30 @@ class IncidentAccount(NamedTuple):
         return [(link, finding) for link, finding in self.explained_links if finding and link is not self.fault.link]
 
 
+def position_of(link: AccountLink) -> tuple[int, int]:
+    """Return the sort key for links: causes come before their effects, and what has no time comes last."""
+    return link.time.time_us or END_OF_TIME, _ROLES_AT_ONE_TIME.index(link.role)
+
+
 def link_of(role: LinkRole, time: Bounds, statement: Statement, facts: Sequence[Fact]) -> AccountLink:
     """Return the link that tells similar facts."""
     nodes = {fact.node for fact in facts}
     node = nodes.pop() if len(nodes) == 1 else None
     return AccountLink(role, time, statement, label=label_of(facts), kind=facts[0].kind, node=node)
+
+
+def end_link(role: LinkRole, facts: Sequence[Fact]) -> AccountLink | None:
+    """Return the link that tells how similar facts ended; None if they have not, or no sentence says so."""
+    statement, end = describe_end(facts, None), facts[0].end
+    if statement is None or end is None:
+        return None
+    return link_of(role, end, statement, facts)._replace(label=statement.text, tells_end=True)
+
+
+def in_vain(repair: AccountLink, resources: Sequence[str]) -> AccountLink:
+    """Add to a repair that resources failed again after it."""
+    text = Phrase("{what}, but {resource} failed again", what=repair.statement.text, resource=listed(resources))
+    return repair._replace(statement=repair.statement._replace(text=text))
 
 
 def explained_by(link: AccountLink, finding: Finding | None) -> ExplainedLink:

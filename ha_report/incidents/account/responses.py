@@ -10,14 +10,13 @@ from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.commands import clearing_command
-from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
+from ha_report.incidents.account.model import AccountLink, LinkRole, end_link, in_vain, link_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import (
-    describe_end,
     describe_recurrence,
     describe_start,
     displayed_time,
@@ -159,8 +158,7 @@ def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
         latest = {fact.node: fact for fact in incident.facts if fact.kind is kind}.values()
         ended = [fact for fact in latest if is_recovery(data, fact) and fact.span[1] > left_again.get(fact.node, 0)]
         for facts in group_similar(ended, by_end=True)[: None if kind is FactKind.ABSENT else 1]:
-            if facts[0].end and (statement := describe_end(facts, None)):
-                link = link_of(LinkRole.RESPONSE, facts[0].end, statement, facts)
+            if link := end_link(LinkRole.RESPONSE, facts):
                 is_node = kind is FactKind.ABSENT and link.node
                 yield link._replace(
                     label=Phrase("{node} rejoined", node=link.node) if is_node else Phrase("Contact restored")
@@ -197,14 +195,14 @@ def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
     for facts in group_similar(bans, by_end=True):
         if command := clearing_command(data, facts[0]):
             yield _clearing_link(command, fact_with_id(data, str(facts[0].follows)))
-        elif facts[0].end and (statement := describe_end(facts, None)):
-            yield link_of(LinkRole.RESPONSE, facts[0].end, statement, facts)._replace(label=Phrase("Ban lifted"))
+        elif link := end_link(LinkRole.RESPONSE, facts):
+            yield link._replace(label=Phrase("Ban lifted"))
 
 
 def _clearing_link(command: Fact, failure: Fact) -> AccountLink:
     """Tell the clean-up that ended a ban, and whether the failure came back."""
-    statement = describe_start([command], None)
+    link = link_of(LinkRole.REPAIR, command.begin, describe_start([command], None), [command])
     if failure.occurrences > 1 and failure.span[1] > order_of(command):
-        text = Phrase("{what}, but {resource} failed again", what=statement.text, resource=failure.resource)
-        statement = statement_of(text, [command, failure])
-    return link_of(LinkRole.REPAIR, command.begin, statement, [command])
+        link = link._replace(statement=statement_of(link.statement.text, [command, failure]))
+        return in_vain(link, [str(failure.resource)])
+    return link

@@ -65,6 +65,17 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
             yield explained_by(_finding_link(incident, finding), finding)
 
 
+def double_run_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+    """Yield the times at which resources ran on two nodes as a result of the fault."""
+    for facts in group_similar(filter(_is_past_double_run, incident.troubles[1:])):
+        statement = describe_start(facts, time_formatter(data))
+        yield link_of(LinkRole.AFTERMATH, facts[0].begin, statement, facts)._replace(states_time=True)
+
+
+def _is_past_double_run(trouble: Fact) -> bool:
+    return trouble.kind is FactKind.RAN_TWICE and not trouble.lasts
+
+
 def _findings_by_trouble(incident: Incident, findings: Sequence[Finding]) -> dict[str, Finding]:
     troubles = {fact.id: fact for fact in incident.troubles}
     if len(troubles) == 1:
@@ -88,7 +99,7 @@ def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]
         stops_us = (failed_stops_us.get(node, 0) for node in silent_nodes(fact) if node in fenced)
         is_reset = any(order_of(fact) - stop_us <= SETTLED for stop_us in stops_us)
         is_implied = fact.how == Onset.UNKNOWN.value or (fact.how == Onset.LEFT.value and fact.node in fenced)
-        if not (fact.id in first or is_fencing(fact) or is_implied or is_reset):
+        if not (fact.id in first or is_fencing(fact) or is_implied or is_reset or _is_past_double_run(fact)):
             yield fact
 
 

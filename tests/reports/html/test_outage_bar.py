@@ -1,12 +1,13 @@
 """The picture says how long an outage was, what took the time, and whether it is over."""
 
-from ha_report.facts.model import FactKind
-from ha_report.history.time_bounds import Bounds, at
-from ha_report.incidents.account.model import LinkRole
-from ha_report.incidents.outage_phases import PhaseKind
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.course import with_trigger
+from ha_report.incidents.course_model import PhaseKind
 from ha_report.times import SECOND
 from reports.html.account_picture import has_only_circumstances, picture_of
 from reports.html.outage_bar import notes_on_time, outage_bar
+from reports.incident_list.entry_texts import phase_texts
 from tests.support.all_cases import Diagnosed, each_case
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
@@ -33,16 +34,17 @@ def test_a_hung_stop_after_a_failed_monitor_is_downtime():
     assert longest(bar).is_surely_longest
 
 
-def test_a_trigger_after_the_last_good_check_dates_the_failure():
-    report = report_of(ROOT / "tests/data/services/full-spool-hung-stop.tar.xz")
-    entry = report.told_incident
-    time = at(entry.course.begin.earliest_us + 4 * SECOND)
-    trigger = entry.account[0]._replace(role=LinkRole.TRIGGER, kind=FactKind.CHANGED, time=time)
-    bar = outage_bar(report, entry._replace(account=(trigger, *entry.account)))
-    assert bar.phases[0].text == "2 s from the trigger until it was noticed"
-    earlier = trigger._replace(time=at(entry.course.begin.earliest_us - SECOND))
-    bar = outage_bar(report, entry._replace(account=(earlier, *entry.account)))
-    assert bar.phases[0].text == "at most 6 s until it was noticed"
+def test_a_trigger_after_the_last_good_check_dates_the_failure_in_every_output():
+    path = ROOT / "tests/data/services/full-spool-hung-stop.tar.xz"
+    with data_of(path) as data:
+        entry = Diagnosed(path, data).report.told_incident
+        incident, checked_us = incidents_of(data)[entry.number - 1], entry.course.begin.earliest_us
+        dated = with_trigger(data, incident, entry.course, checked_us + 4 * SECOND)
+        assert with_trigger(data, incident, entry.course, checked_us - SECOND) == entry.course
+    detection = outage_bar(entry._replace(course=dated)).phases[0]
+    assert detection.text == phase_texts(dated)[0] == "at most 6 s until it was noticed (2 s after the trigger)"
+    assert detection.width < outage_bar(entry).phases[0].width
+    assert dated.phases == entry.course.phases
 
 
 def test_a_crash_leads_over_an_unexplained_failure_from_before_the_logs():
