@@ -24,12 +24,11 @@ from ha_report.incidents.model import Incident
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.incidents.story.build_story import fact_steps
 from ha_report.incidents.story.changes import with_change_steps
-from ha_report.incidents.story.model import FactStep
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.incidents.their_findings import findings_in
 from ha_report.logs.lines.line_map import in_original_lines
 from reports.content.excerpts import excerpt_of, story_step
-from reports.content.report_data import Excerpt, Placement, Report, Timeline
+from reports.content.report_data import Excerpt, Placement, Report, StoryStep, Timeline
 from reports.incident_list.model import IncidentEntry
 
 if TYPE_CHECKING:
@@ -65,9 +64,9 @@ def build_report(
     from ha_report.content.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
     shown = with_evidence_for_tabs(data, with_evidence(data, _shown_findings(data, findings, chosen)))
-    story_steps = with_change_steps(data, fact_steps(data))
-    report = _base_report(data, shown, version, story_steps, chosen, all_findings=findings)
+    report = _base_report(data, shown, version, chosen, all_findings=findings)
     report.incidents = with_outage_states(report, _entries(data, findings, report, chosen, latest=None))
+    report.story = _story(data, report)
     report.timeline = _focused_timeline(data, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(data, report)
     report.events, report.placement_answers = event_table_of(data), answers
@@ -101,10 +100,9 @@ def build_for_terminal(
 ) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
     shown = with_evidence(data, _shown_findings(data, findings, chosen), most=_FINDINGS_IN_FULL_VIEW)
-    report = _base_report(
-        data, shown, version, with_change_steps(data, fact_steps(data)), chosen, all_findings=findings
-    )
+    report = _base_report(data, shown, version, chosen, all_findings=findings)
     report.incidents = _entries(data, findings, report, chosen, latest=_INCIDENTS_IN_FULL_VIEW)
+    report.story = _story(data, report)
     report.timeline = _focused_timeline(data, report, for_terminal=True)
     if not report.story:
         _, report.excerpt = _rows_and_excerpt(data, report)
@@ -116,10 +114,9 @@ def build_without_timeline(
 ) -> Report:
     """Return as much of the report as `show` prints by default."""
     shown = with_evidence(data, _shown_findings(data, findings, chosen), most=1)
-    report = _base_report(
-        data, shown, version, with_change_steps(data, fact_steps(data)), chosen, all_findings=findings
-    )
+    report = _base_report(data, shown, version, chosen, all_findings=findings)
     report.incidents = _entries(data, findings, report, chosen, latest=_INCIDENTS_BY_DEFAULT)
+    report.story = _story(data, report)
     return in_original_lines(report, data.line_maps)
 
 
@@ -140,6 +137,11 @@ def _entries(
     return tuple(entry._replace(finding=positions.get(entry.number)) for entry in entries)
 
 
+def _story(data: ClusterData, report: Report) -> tuple[StoryStep, ...]:
+    steps = fact_steps(data, (entry.account for entry in report.incidents))
+    return tuple(map(story_step, with_change_steps(data, steps)))
+
+
 def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) -> Timeline | None:
     """Return the timeline, focused on the time of the leading finding."""
     leading = report.verdict.finding
@@ -154,7 +156,6 @@ def _base_report(
     data: ClusterData,
     findings: Sequence[Finding],
     version: str,
-    story_steps: Sequence[FactStep],
     chosen: Incident | None,
     *,
     all_findings: Sequence[Finding],
@@ -172,7 +173,7 @@ def _base_report(
         failed_operations=tuple(data.failed_operations),
         failure_groups=failure_groups,
         cards=node_cards(data, failure_groups),
-        story=tuple(map(story_step, story_steps)),
+        story=(),
         inputs=tuple(data.inputs),
         notes=(*data.notes, *notes_on_limits(data)),
         timeline=None,

@@ -1,15 +1,17 @@
-"""Builds the story of a cluster: its facts in order of time, with one sentence for similar facts."""
+"""Builds the story of a cluster: its accounts and the details between their links, with one sentence for similar facts."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.facts.model import Fact, FactKind
+from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.story.model import END_STEP_KINDS, FactStep, start_step_kind
-from ha_report.incidents.story.selection import FactBoundary, boundaries
+from ha_report.incidents.story.order import ordered_boundaries
+from ha_report.incidents.story.selection import FactBoundary
 from ha_report.wording.failure_reasons import common_reason
 from ha_report.wording.statements import (
     describe_end,
@@ -23,11 +25,10 @@ from ha_report.wording.times import are_apart, time_formatter
 _MAX_RESTARTS = 3  # more in a row are summarised in one step
 
 
-@per_cluster
-def fact_steps(data: ClusterData) -> list[FactStep]:
+def fact_steps(data: ClusterData, accounts: Iterable[Sequence[AccountLink]] = ()) -> list[FactStep]:
     """Return the steps of the story in order of time, those without a time last.  Only neighbours share a sentence."""
     story: list[FactStep] = []
-    for (kind, is_end), run in groupby(boundaries(data), lambda item: (item.fact.kind, item.is_end)):
+    for (kind, is_end), run in groupby(ordered_boundaries(data, accounts), lambda item: (item.fact.kind, item.is_end)):
         facts = [boundary.fact for boundary in run]
         if kind is FactKind.RESTARTED:
             new_steps = _restart_steps(data, facts)

@@ -11,7 +11,7 @@ from ha_report.wording.statements import Statement
 _ERROR_KINDS = frozenset({
     "failed", "failed-often", "agent-error", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",
     "down-for-good", "not-seen", "panic", "watchdog", "abrupt", "no-quorum", "link-down", "daemon-died",
-    "ping-lost", "fencing-notified",
+    "ping-lost", "fencing-notified", "hung", "not-promoted",
 })  # fmt: skip
 _RECOVERY_KINDS = frozenset({"started", "restarted", "promoted", "back", "whole", "fenced", "link-up", "ping-back"})
 _ABSENCE_STEP_KINDS = {
@@ -34,6 +34,7 @@ END_STEP_KINDS = {
     FactKind.SPLIT: "whole",
     FactKind.LINK_DOWN: "link-up",
     FactKind.PING_LOST: "ping-back",
+    FactKind.BANNED: "ban-ended",
     FactKind.STANDBY: "standby-ended",
     FactKind.MAINTENANCE: "maintenance-ended",
 }

@@ -1,34 +1,25 @@
-"""Selects and orders the starts and ends of facts for the story, leaving out those that another step implies."""
+"""The story's details: the starts and ends of facts between the links of accounts, except those that others imply."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
-from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import BRIEF_OUTAGE, ROUNDING
-from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of
+from ha_report.facts.all_facts import facts_following, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.absences import Onset
 from ha_report.history.model import PeriodCause
-from ha_report.history.time_bounds import Bounds, last_of
+from ha_report.history.time_bounds import Bounds
 from ha_report.wording.statements import displayed_time
 
-# Within one instant, causes come before their effects.
-_KIND_ORDER = (
-    FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.CLEANED_UP, FactKind.FENCING_NOTIFIED, FactKind.DAEMON_DIED,
-    FactKind.PING_LOST, FactKind.LINK_DOWN, FactKind.SPLIT, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.FAILED,
-    FactKind.BANNED, FactKind.HELD, FactKind.DOWN, FactKind.UNSEEN, FactKind.DC, FactKind.FENCING_REQUESTED, FactKind.DEVICE_TRIED, FactKind.FENCING_FAILED,
-    FactKind.FENCED, FactKind.FENCING_CONFIRMED, FactKind.RAN, FactKind.MOVED, FactKind.RESTARTED, FactKind.RAN_TWICE, FactKind.PROMOTED,
-)  # fmt: skip
 _ALWAYS_INCLUDED = (
     FactKind.DAEMON_DIED, FactKind.FENCING_NOTIFIED,
     FactKind.FAILED, FactKind.RAN_TWICE, FactKind.SPLIT, FactKind.NO_QUORUM, FactKind.FENCING_REQUESTED, FactKind.FENCING_FAILED, FactKind.FENCED,
     FactKind.FENCING_CONFIRMED,
 )  # fmt: skip
 _OFTEN_ROUTINE = (FactKind.DEVICE_TRIED, FactKind.CLEANED_UP, FactKind.HELD, FactKind.BANNED, FactKind.DC)
-_START_KINDS = (FactKind.RAN, *TRANSFERS)
 
 
 class FactBoundary(NamedTuple):
@@ -45,9 +36,9 @@ class FactBoundary(NamedTuple):
         return displayed_time(self.fact)
 
 
-def boundaries(data: ClusterData) -> list[FactBoundary]:
-    """Return the boundaries that the story includes, in order of time; those without a time come last."""
-    selected = [
+def detail_boundaries(data: ClusterData) -> list[FactBoundary]:
+    """Return the boundaries that are worth a step whether or not an account tells them."""
+    return [
         *map(FactBoundary, facts_of(data, *_ALWAYS_INCLUDED)),
         *map(FactBoundary, filter(_is_notable, facts_of(data, *_OFTEN_ROUTINE))),
         *(
@@ -59,28 +50,6 @@ def boundaries(data: ClusterData) -> list[FactBoundary]:
         *_ping_boundaries(data),
         *_mode_boundaries(data),
     ]
-    failure_lines = {
-        (fact.time_us, source.file): source.line for fact in facts_of(data, FactKind.FAILED) for source in fact.sources
-    }
-    return sorted(selected, key=lambda boundary: _sort_key(data, boundary, failure_lines))
-
-
-def _sort_key(
-    data: ClusterData, boundary: FactBoundary, failure_lines: dict[tuple[int | None, str], int]
-) -> tuple[int, int]:
-    """Return the sort key.  Many logs have no fractions of a second, so the line decides whether a start preceded a failure."""
-    fact, time_us = boundary.fact, boundary.time.time_us
-    rank = _KIND_ORDER.index(fact.kind)
-    is_start = fact.kind in _START_KINDS and not boundary.is_end
-    if is_start and any(source.line < failure_lines.get((time_us, source.file), 0) for source in fact.sources[:1]):
-        rank = _KIND_ORDER.index(FactKind.FAILED) - 1
-    elif boundary.is_end and fact.kind in (FactKind.RAN, FactKind.PROMOTED) and fact.time_us != time_us:
-        rank = _KIND_ORDER.index(FactKind.DOWN)
-    elif fact.kind is FactKind.BANNED and fact.follows and time_us is not None:
-        time_us = last_of(time_us, fact_with_id(data, fact.follows).time_us)
-    if time_us is None:
-        return END_OF_TIME, rank
-    return time_us, rank
 
 
 def _is_notable(fact: Fact) -> bool:
