@@ -1,7 +1,6 @@
 """The state of the cluster's services at the end of the files: what runs, and what is down."""
 
 from collections.abc import Iterable
-from typing import Literal, NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import (
@@ -17,83 +16,15 @@ from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
 from ha_report.copies.drbd_health import blocked_devices, degraded_devices
-from ha_report.history.degraded_and_flapping import Degraded, Flapping, degraded_clones, flapping_services
+from ha_report.history.degraded_and_flapping import degraded_clones, flapping_services
 from ha_report.history.disabled_periods import DISABLED, REMOVED
-from ha_report.history.final_status import Members, last_status, members_of
+from ha_report.history.final_status import last_status, members_of
 from ha_report.history.hidden_resources import hidden_resources
 from ha_report.history.last_state import is_down_now, promoted_nowhere, resource_location
-from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause
+from ha_report.history.model import POSSIBLY_ACTIVE_STATES
 from ha_report.history.periods import history_of
+from ha_report.history.service_state_model import Outage, OutageKind, ServiceState
 from ha_report.history.statuses import statuses
-
-# "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
-# shows what ran before.
-OutageKind = Literal["down", "runs twice", "not promoted", "not monitored", "unsure"]
-
-
-class Outage(NamedTuple):
-    """A service that does not run as it should at the end of the files."""
-
-    name: str  # of a resource, or of the group whose members all have the same trouble
-    trouble: OutageKind
-    since_us: int | None = None
-    failed_us: int | None = None  # its first failure, where the files do not show that it ran before
-    cause: PeriodCause | None = None
-    group: str | None = None  # the group that contains the resource, and so is out of service, too
-
-
-class Recovery(NamedTuple):
-    """A service that ran nowhere for some time and runs again."""
-
-    name: str
-    longest_us: int
-    is_requested: bool = False  # all its stops were requested: by a standby, a move or a shutdown
-
-
-class FailingDaemon(NamedTuple):
-    """A cluster daemon that keeps reporting an error until the files end."""
-
-    program: str
-    node: str
-
-
-class ServiceState(NamedTuple):
-    """The state of the cluster's services at the end of the files."""
-
-    time_us: int | None
-    has_status: bool  # a status or a CIB shows it; otherwise it follows from logs
-    members: Members
-    resources: int  # a clone counts as one
-    resources_running: int
-    outages: tuple[Outage, ...]  # the most severe first
-    disabled: tuple[str, ...]  # resources that target-role keeps stopped
-    recoveries: tuple[Recovery, ...] = ()  # the longest first
-    hidden: int = 0  # resource instances that do not run, are not disabled, and are not named by the status
-    fence_devices_down: tuple[str, ...] = ()
-    resources_unknown: int = 0  # the number of resources whose state the files do not show
-    degraded: tuple[Degraded, ...] = ()
-    flapping: tuple[Flapping, ...] = ()
-    is_cut_off: bool = False  # no status is whole, so more may be down
-    in_maintenance: tuple[str, ...] = ()  # the nodes in maintenance mode
-    stopped_as_configured: tuple[str, ...] = ()  # by a schedule, or for a ticket that another site holds
-    is_fencing_down: bool = False  # each fence device has failed and is down
-    confirmed_us: int | None = None  # by the newest status, or by a later change; None if no status states its time
-    drbd_blocked: tuple[str, ...] = ()  # the DRBD resources whose Primary cannot write
-    drbd_degraded: tuple[str, ...] = ()  # the others that are not healthy
-    out_of_sync: tuple[str, ...] = ()  # the resources with a running replica that does not follow
-    failing_daemons: tuple[FailingDaemon, ...] = ()  # the summary adds them from the findings
-
-    @property
-    def has_trouble(self) -> bool:
-        """Whether a service or a node is not as it should be."""
-        return bool(
-            self.outages
-            or self.members.down
-            or self.members.is_split
-            or self.degraded
-            or self.flapping
-            or self.drbd_blocked
-        )
 
 
 def service_state(data: ClusterData, as_configured: frozenset[str] = frozenset()) -> ServiceState:

@@ -16,14 +16,8 @@ from ha_report.history.last_state import current_away_periods, is_down_now, reso
 from ha_report.history.log_times import merge_spans
 from ha_report.history.model import PeriodCause
 from ha_report.history.run_intervals import concurrent_runs
-from ha_report.history.service_state import (
-    Outage,
-    Recovery,
-    ServiceState,
-    collapse_groups,
-    down_resources,
-    service_state,
-)
+from ha_report.history.service_state import collapse_groups, down_resources, service_state
+from ha_report.history.service_state_model import Outage, Recovery, ServiceState
 from ha_report.history.time_bounds import first_of
 from ha_report.incidents.resource_downtime import OutagePeriod, outage_periods
 from ha_report.placement.intended_stops import stopped_as_configured

@@ -7,9 +7,9 @@ from typing import NamedTuple
 from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incidents.account.model import AccountLink
-from ha_report.logs.lines.message_form import elide_around_error
 from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase, with_words, words_in
+from ha_report.wording.elision import elide_around_error
 from reports.summary.summary_data import Summary, Verdict
 
 LONGEST_TITLE = 140  # characters: two lines of a terminal, or of the page on a laptop

@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.cluster.model.core import ClusterFacts, Evidence, FailedOperation, Source
-from ha_report.history.service_state import ServiceState
+from ha_report.history.service_state_model import ServiceState
 from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
 from reports.text.local_times import in_zone

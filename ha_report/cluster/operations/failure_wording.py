@@ -7,8 +7,9 @@ from ha_report.cluster.operations.folded_failures import agent_message
 from ha_report.cluster.operations.model import Failure
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_clarity import clearest_message, without_traceback
-from ha_report.logs.lines.message_form import elide_middle, severe_lines
+from ha_report.logs.lines.message_form import severe_lines
 from ha_report.translation import Phrase
+from ha_report.wording.elision import elide_middle
 from ha_report.wording.phrases import alternatives, listed, shortened
 
 NO_RESULT = Phrase("No line in these files shows how the operation ended.")

@@ -11,7 +11,8 @@ from ha_report.content.summary.remaining_risks import other_causes, remaining_ri
 from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.content.summary.told_incident import incident_verdict, told_incident, with_fault
 from ha_report.history.last_state import is_down_now, resource_location
-from ha_report.history.service_state import FailingDaemon, ServiceState, down_resources
+from ha_report.history.service_state import down_resources
+from ha_report.history.service_state_model import FailingDaemon, ServiceState
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.their_findings import findings_by_number, findings_in

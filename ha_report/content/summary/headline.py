@@ -11,7 +11,7 @@ from ha_report.content.summary.healthy_headline import (
     snapshot_problem_sentences,
 )
 from ha_report.history.last_state import is_node_up
-from ha_report.history.service_state import ServiceState
+from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.times import instant

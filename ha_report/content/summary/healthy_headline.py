@@ -13,7 +13,7 @@ from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import stopped_everywhere
 from ha_report.history.periods import history_of
-from ha_report.history.service_state import ServiceState
+from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.unseen_time import covered_period
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.results.finding import Aspect, Finding, Topic

@@ -16,7 +16,8 @@ from ha_report.copies.gaps import lasting_gaps
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import resource_location
-from ha_report.history.service_state import ServiceState, impaired_resources
+from ha_report.history.service_state import impaired_resources
+from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding
 from ha_report.translation import Phrase

@@ -19,7 +19,7 @@ from ha_report.facts.lasting_facts import (
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.history.final_status import Members, NodeOutage, last_status
-from ha_report.history.service_state import Outage, ServiceState
+from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import Incident
 from ha_report.times import SECOND, TimeWord

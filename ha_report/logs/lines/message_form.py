@@ -12,6 +12,7 @@ from ha_report.logs.lines.message_clarity import (
     reports_result_or_reaction,
     without_traceback,
 )
+from ha_report.wording.elision import elide_middle
 from ha_report.wording.phrases import join_escaped_lines
 
 _MAX_CLAUSE_LENGTH, _MAX_BARE_LENGTH = 300, 200  # characters of a quotation, and of one in a title
@@ -86,9 +87,6 @@ _AGENT_OUTPUT = lazy_compile(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")
 _ESCAPES_AND_CARETS = lazy_compile(r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)")
 _WORD = lazy_compile(r"[^\W\d_]{3,}")
 _DEBUG_SEPARATOR = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
-_EXCEPTION_PACKAGE = lazy_compile(r"^(?:[a-z_]\w{0,40}\.){1,8}(?=[A-Z]\w{0,80}: )")  # as in "urllib.error.URLError: "
-_INNER_ASIDE = lazy_compile(r"\([^()]+(?= \()")  # up to a parenthesis within another
-_SENTENCE_END = lazy_compile(r"[.;]\s")
 
 
 class LogLevel(IntEnum):
@@ -128,29 +126,6 @@ def clause_of(text: str) -> str:
     message = _SEARCH_PATH.sub("…", _POINTER_TO_HELP.sub("", message))
     message = "; ".join(dict.fromkeys(message.split("; ")))  # an agent's output can repeat a line many times
     return elide_middle(message.rstrip(".! "), _MAX_CLAUSE_LENGTH)
-
-
-def elide_middle(message: str, max_length: int) -> str:
-    """Return a long message up to the sentence with its reason, or else its beginning and its end, which says why."""
-    if len(message) <= max_length:
-        return message
-    for end in _SENTENCE_END.finditer(message, 0, max_length):
-        if clarity(message[: end.start()]) >= Clarity.REASON:
-            lines = message[: end.start()].split("; ")  # of a tool's output; the one before a reason names its object
-            return f"{'; '.join(lines[-2:])} …"
-    half = max_length // 2 - 2
-    return f"{message[:half].rsplit(' ', 1)[0]} … {message[-half:].split(' ', 1)[-1]}"
-
-
-def elide_around_error(message: str, max_length: int) -> str:
-    """Shorten a message like `elide_middle()`, but keep an error in its middle: "bind failed (98: in use (while …))"."""
-    if len(message) > max_length:
-        message = _EXCEPTION_PACKAGE.sub("", message)
-    error = _INNER_ASIDE.search(message)
-    if len(message) <= max_length or error is None or clarity(error[0]) <= clarity(message[error.end() :]):
-        return elide_middle(message, max_length)
-    action, reason = elide_middle(message[: error.start()], max_length), elide_middle(error[0], max_length)
-    return f"{action}{reason} …)"
 
 
 def clarity_at_level(message: str, level: LogLevel) -> Clarity:

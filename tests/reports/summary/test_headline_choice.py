@@ -9,7 +9,7 @@ from ha_report.content.build_report import build_report
 from ha_report.content.summary.healthy_headline import coverage_sentences, fail_count_sentences, healthy_verdict
 from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.history.final_status import Members, NodeOutage
-from ha_report.history.service_state import Outage, ServiceState
+from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.results.finding import Claim, Depth
 from tests.reports.sample_data import (
     FAILED_START,

@@ -11,7 +11,7 @@ from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Sn
 from ha_report.content.build_report import build_report
 from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.history.final_status import Members, NodeOutage
-from ha_report.history.service_state import Outage, ServiceState
+from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.wording.phrases import duration_text
 from reports.html.page import render
 from reports.markdown import ticket
