@@ -160,6 +160,7 @@ class Finding(NamedTuple):
     observed: TroubleEvidence | None = None  # added for reports, by content/chosen_evidence.py
     outcome: str | None = None  # how things stand at the end of the files, shown beside the title: "over by 10:20:04"
     open_question: str | None = None  # if the title gives part of the cause: "why the process crashed is not known"
+    restores_only_nodes: bool = False  # `restore` starts a node, and no affected service is down
 
     @property
     def is_cause_settled(self) -> bool:

@@ -23,6 +23,7 @@ HEADINGS = {
     "verify": Phrase("Verify"),
 }
 THEN_RESTORE_HEADING = Phrase("Then, to restore the service")
+REJOIN_HEADING, THEN_REJOIN_HEADING = Phrase("To rejoin the cluster"), Phrase("Then, to rejoin the cluster")
 FURTHER_STEPS_HEADING = Phrase("Further steps")
 SHELLS = ("crm", "pcs")
 MILD_EFFECTS = ("reads", "side effects", "changes")  # a command with any other effect is preceded by a warning
@@ -128,6 +129,7 @@ class RemedyStep(NamedTuple):
     commands: tuple[StepCommand, ...]
     kind: str = "fix"  # a key of HEADINGS
     number: int = 0
+    restores_only_nodes: bool = False  # of the kind "restore": no service depends on it
 
 
 def remedy_steps(
@@ -218,7 +220,9 @@ def numbered_steps(finding: Finding, nodes: Collection[str]) -> list[RemedyStep]
     steps = [
         *(step._replace(kind="restore") for step in workarounds),
         *(
-            step._replace(kind="restore" if not workarounds and _appears_in(step, finding.restore) else "fix")
+            step._replace(kind="restore", restores_only_nodes=finding.restores_only_nodes)
+            if not workarounds and _appears_in(step, finding.restore)
+            else step
             for step in remedy
             if step not in workarounds
         ),
@@ -235,11 +239,17 @@ def group_under_headings(steps: Sequence[RemedyStep]) -> list[tuple[str, list[Re
     """Group consecutive steps of one kind under a heading; instead of repeating a heading, use "Further steps"."""
     by_heading: dict[str, list[RemedyStep]] = {}
     for kind, (first, *others) in groupby(steps, lambda step: step.kind):
-        heading = THEN_RESTORE_HEADING if kind == "restore" and first.number > 1 else HEADINGS[kind]
+        heading = _heading_of(first)
         belongs_to_further_steps = kind != "verify" and (heading in by_heading or FURTHER_STEPS_HEADING in by_heading)
         shown_heading = FURTHER_STEPS_HEADING if belongs_to_further_steps else heading
         by_heading.setdefault(shown_heading, []).extend((first, *others))
     return list(by_heading.items())
+
+
+def _heading_of(step: RemedyStep) -> str:
+    if step.restores_only_nodes:
+        return THEN_REJOIN_HEADING if step.number > 1 else REJOIN_HEADING
+    return THEN_RESTORE_HEADING if step.kind == "restore" and step.number > 1 else HEADINGS[step.kind]
 
 
 def first_steps(steps: Sequence[RemedyStep]) -> list[RemedyStep]:

@@ -57,4 +57,4 @@ def with_restoring_steps(data: ClusterData, finding: Finding) -> Finding:
     has_node_down = any(is_node_up(data, node) is False for node in affected_nodes(data, finding))
     commands = (line for line in finding.remedy if isinstance(line, Command))
     restore = (line for line in commands if (is_impaired and line.resumes) or (has_node_down and line.starts_node))
-    return finding._replace(restore=tuple(restore))
+    return finding._replace(restore=tuple(restore), restores_only_nodes=has_node_down and not is_impaired)
