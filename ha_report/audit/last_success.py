@@ -13,8 +13,7 @@ from ha_report.history.run_intervals import run_intervals_of
 from ha_report.results.audit import ServiceImpact, ServiceOutcome
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-
-_MINUTE, _HOUR, _DAY = 60 * SECOND, 3600 * SECOND, 86400 * SECOND
+from ha_report.wording.phrases import duration_text
 
 
 def with_last_run(data: ClusterData, impact: ServiceImpact) -> ServiceImpact:
@@ -63,10 +62,4 @@ def device_success_sentences(data: ClusterData, device: str) -> str:
 
 def _age_text(data: ClusterData, time_us: int) -> str:
     age_us = max((data.window_us[1] or time_us) - time_us, 0)
-    if age_us >= 2 * _DAY:
-        age = Phrase.counted("{count} day", "{count} days", age_us // _DAY)
-    elif age_us >= 2 * _HOUR:
-        age = Phrase.counted("{count} hour", "{count} hours", age_us // _HOUR)
-    else:
-        age = Phrase.counted("{count} minute", "{count} minutes", max(age_us // _MINUTE, 1))
-    return Phrase("{age} before these files end", age=age)
+    return Phrase("{age} before these files end", age=duration_text(age_us / SECOND))

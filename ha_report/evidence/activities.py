@@ -17,7 +17,6 @@ from ha_report.files.sudo_arguments import FILE_UTILITIES
 from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.lines.message_form import clause_of
 from ha_report.logs.reader.jobs import (
-    UnitJob,
     cron_job_in,
     finished_unit_in,
     may_report_job,
@@ -29,10 +28,10 @@ from ha_report.logs.reader.node_messages import system_messages
 from ha_report.times import SECOND, end_of_moment
 from ha_report.translation import Phrase
 from ha_report.troubles.model import TimeRange
+from ha_report.wording.job_clauses import cron_job_clause, unit_job_clause
 
 # Without its verb, such a command says nothing.
 _UNIT_COMMAND = lazy_compile(r"\bsystemctl [a-z][a-z-]+|(?<![\w.-])(?:service|invoke-rc\.d) [\w@.-]+ [a-z-]+")
-_SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
 _ROUTINE_PROGRAM = lazy_compile(
     r"user[@-]|pacemaker|corosync|pcsd|sbd|ssh|dbus|ha-report|systemd-(?!tmpfiles|sysctl)|sudo$|su$|kernel$|crm|cib"
 )
@@ -180,15 +179,6 @@ def program_stem(name: str) -> str:
     return name.partition("@")[0].partition(".")[0]
 
 
-def unit_job_clause(job: UnitJob) -> Phrase:
-    """Say what systemd did with a unit."""
-    if job.verb == "Stopping":
-        return Phrase("{name} was stopped", name=job.unit)
-    if job.verb == "Reloading":
-        return Phrase("{name} was reloaded", name=job.unit)
-    return Phrase("{name} started", name=job.unit)
-
-
 def _activity_started_by(message: LogMessage) -> Activity | None:
     """Return the activity that begins with a message."""
     program, (_, words), time_us = message.program or "", message.line_texts[0], message.second_us
@@ -197,8 +187,7 @@ def _activity_started_by(message: LogMessage) -> Activity | None:
         clause = unit_job_clause(job)
         return Activity(job.unit, clause, time_us, texts, is_stop=job.verb == "Stopping", is_job=job.verb == "Starting")
     if cron_job := cron_job_in(message):
-        name = posixpath.basename([*_SCRIPT.findall(cron_job.command), *cron_job.command.split(), program][0])
-        return Activity(name, Phrase("the cron job {name} ran", name=name), time_us, texts)
+        return Activity(cron_job.name, cron_job_clause(cron_job, is_brief=True), time_us, texts)
     if tool := _CONFIGURATION_TOOL.match(program) or (
         words.startswith("ansible-") and _CONFIGURATION_TOOL.match(words)
     ):

@@ -10,7 +10,6 @@ from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
 from ha_report.cluster.operations.folded_failures import failures_between
 from ha_report.cluster.time_tolerances import RECENT_CHANGE, RECENT_COMMAND, START_MESSAGES_END, TROUBLE_ONSET
-from ha_report.evidence.activities import unit_job_clause
 from ha_report.evidence.clues import ranked
 from ha_report.evidence.used_things import UsedThings, used_things
 from ha_report.evidence.voice import voice_of_resource
@@ -27,6 +26,7 @@ from ha_report.results.trouble_evidence import Clue
 from ha_report.times import instant
 from ha_report.translation import Phrase
 from ha_report.troubles.model import TimeRange, Trouble
+from ha_report.wording.job_clauses import cron_job_clause, unit_job_clause
 
 _MAX_CHANGES = 200  # that are looked at, the latest first
 _OWN_UNITS = ("user@", "user-runtime-dir@", "pacemaker", "corosync", "dbus", "ha-report")
@@ -125,7 +125,7 @@ def _jobs(data: ClusterData, period: TimeRange, used: UsedThings, messages: Iter
 def _sentence_of(message: LogMessage) -> Phrase | None:
     text = message.text[:MAX_QUOTE_LENGTH]
     if cron_job := cron_job_in(message):
-        return Phrase("cron ran {command}", command=cron_job.command)
+        return cron_job_clause(cron_job)
     if message.program == "sudo" and (shell := _SUDO_SHELL.match(text)):
         return Phrase("{user} ran {command} as {account}", **shell.groupdict())
     job = unit_job_in(message)

@@ -29,10 +29,11 @@ from ha_report.evidence.unusual import messages_before, unusual_among
 from ha_report.evidence.used_things import UsedThings, used_things
 from ha_report.evidence.voice import voice_of
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.reader.jobs import ScheduledJob
 from ha_report.logs.reader.log_text import LineFilter
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import system_lines, system_messages
+from ha_report.logs.reader.scheduled_jobs import ScheduledJob
+from ha_report.logs.reader.sessions import is_session_line
 from ha_report.results.trouble_evidence import Clue, TroubleEvidence
 from ha_report.times import end_of_moment, instant
 from ha_report.troubles.from_failures import trouble_of_failure
@@ -63,8 +64,10 @@ class LazyEvidence:
         return undated_log_ends(self._data, self._trouble)
 
     def logged(self, period: TimeRange, wanted: LineFilter, node: str | None = None) -> list[LogMessage]:
-        """Return what any program wrote to the system log of the trouble's node, or of another `node`."""
-        return system_messages(self._data, node or self._trouble.node, period, wanted)
+        """Return the system log of the trouble's node, or of another `node`, without logins and cron's records."""
+        return system_messages(
+            self._data, node or self._trouble.node, period, lambda line: wanted(line) and not is_session_line(line)
+        )
 
     def lines_near(
         self, pattern: re.Pattern[str], node: str | None = None, time_us: int | None = None

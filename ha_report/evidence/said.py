@@ -20,7 +20,8 @@ from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage, text_and_level
 from ha_report.logs.reader.node_messages import MAX_MESSAGES, command_outputs, node_messages, service_messages
-from ha_report.logs.reader.routine import baseline, is_login
+from ha_report.logs.reader.routine import baseline
+from ha_report.logs.reader.sessions import is_login
 from ha_report.times import SECOND
 from ha_report.troubles.model import TimeRange, Trouble
 

@@ -17,7 +17,8 @@ from ha_report.logs.reader.log_text import LineFilter, few_repeats
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage, is_outside_cluster
 from ha_report.logs.reader.node_messages import MAX_LINES_READ
-from ha_report.logs.reader.routine import baseline, is_login, reports_trouble
+from ha_report.logs.reader.routine import baseline, reports_trouble
+from ha_report.logs.reader.sessions import is_login
 from ha_report.times import end_of_moment
 from ha_report.troubles.model import TimeRange, Trouble
 

@@ -8,7 +8,7 @@ from ha_report.cluster.operations.cron_and_timer_jobs import is_recurring_monito
 from ha_report.facts.model import Fact, FactKind, sorted_with_ids
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.time_bounds import at, within
-from ha_report.logs.reader.jobs import ScheduledJob
+from ha_report.logs.reader.scheduled_jobs import ScheduledJob
 
 _MAX_MONITORS = 20  # failed monitors; limited, as the log is read again around each
 

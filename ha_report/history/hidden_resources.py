@@ -8,6 +8,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import ResourceState, Source, base_name
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.reader.positions import first_lines
 
 _MAX_STATUS_LINES = 400
 _CONFIGURED_COUNT = lazy_compile(r"(?<!\d)(?P<all>\d{1,5}) [Rr]esources?(?: instances?)? configured(?: \([^)]*\))?")
@@ -51,7 +52,7 @@ def _count_hidden(data: ClusterData) -> HiddenResources | None:
     statuses = [snapshot for snapshot in data.snapshots if snapshot.resources]
     if {snapshot.format for snapshot in statuses} != {"crm_mon-text"}:
         return None
-    lines = data.quotes.around(Source(statuses[-1].file, 1), 0, _MAX_STATUS_LINES)
+    lines = first_lines(data, statuses[-1].file, _MAX_STATUS_LINES)
     counts = [(match, line) for line in lines if (match := _CONFIGURED_COUNT.search(line.text))]
     if (
         not counts

@@ -44,6 +44,7 @@ from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import system_messages
 from ha_report.translation import Phrase
 from ha_report.troubles.model import TimeRange
+from ha_report.wording.job_clauses import cron_job_clause
 
 _CLEAN_SHUTDOWN = lazy_compile(
     r"systemd(?:\[1\])?: (?:Reached target .*(?:Shutdown|Final Step)|Shutting down\.)|systemd-shutdown|witching to runlevel: [06]"
@@ -308,10 +309,11 @@ def with_requester(data: ClusterData, node: str, request: ShutdownRequest) -> Sh
     messages = _messages_before(data, node, request, booted_us)
     pattern = _REBOOT_COMMAND if request.of_machine else _CLUSTER_STOP_COMMAND
     requests = [*_shutdown_requests(data, node, booted_us, request.time_us, pattern)]
-    for message in messages:
-        if (job := cron_job_in(message)) and any(map(pattern.match, _COMMAND_SEPARATOR.split(job.command))):
-            reason = Phrase("a cron job of {user} ran {command}", user=job.user, command=job.command)
-            requests.append((message.time_us, reason, message.source))
+    requests += [
+        (message.time_us, cron_job_clause(job), message.source)
+        for message in messages
+        if (job := cron_job_in(message)) and any(map(pattern.match, _COMMAND_SEPARATOR.split(job.command)))
+    ]
     if requests:
         _, reason, source = max(requests, key=lambda item: item[0])
         return request._replace(reason=reason, sources=(source, *request.sources))

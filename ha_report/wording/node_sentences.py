@@ -1,9 +1,10 @@
 """Sentences for facts about nodes, fencing and the cluster: for their start, their end and their present state."""
 
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_stalls import stall_seconds
 from ha_report.history.absences import Onset
 from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
+from ha_report.wording.phrases import duration_text, listed
 from ha_report.wording.resource_sentences import with_count_and_time
 from ha_report.wording.slots import Slots, Wording
 
@@ -131,8 +132,8 @@ def _describe_failed_fencing(slots: Slots) -> Phrase:
 
 
 def stall_duration_phrase(stall: Fact) -> Phrase:
-    """Return how long a stall lasted, as in "for 14.3 s"."""
-    return Phrase("for {seconds} s", seconds=stall.detail)
+    """Return how long a stall lasted, as in "for 14 s"."""
+    return Phrase("for {length}", length=duration_text(stall_seconds(stall)))
 
 
 def _describe_stall(slots: Slots) -> Phrase:

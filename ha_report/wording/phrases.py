@@ -97,3 +97,11 @@ def duration_text(seconds: float, rounded: Callable[[float], int] = round) -> st
     if size == 1 and seconds >= _DECIMALS_BELOW_S:
         return Phrase(template, count=str(rounded(seconds)))
     return Phrase(template, count=f"{rounded(seconds * 10 / size) / 10:,.1f}".removesuffix(".0"))
+
+
+def interval_text(interval_ms: int) -> str:
+    """Return a configured time, which is never rounded: "10 s", "1.5 s", "5 min"."""
+    minutes, rest = divmod(interval_ms, 60_000)
+    if rest or not minutes:
+        return Phrase("{count} s", count=f"{interval_ms / 1000:.10g}")
+    return Phrase("{count} min", count=str(minutes))

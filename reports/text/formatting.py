@@ -13,7 +13,7 @@ from typing import Any
 from ha_report.cluster.model.core import COMPLETE, FailedOperation, OcfRc
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
+from ha_report.wording.phrases import interval_text, listed
 
 # For codes without a text in the log; Pacemaker's texts differ by version (lib/common/results.c).
 RC_WORDS = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc} | {OcfRc.UNKNOWN_ERROR.value: "error"}
@@ -78,14 +78,6 @@ def size_text(number: int) -> str:
     if unit[0] > 1 and size < TWO_DIGITS:
         return f"{size:.1f} {unit[1]}"
     return f"{size:.0f} {unit[1]}"
-
-
-def interval_text(interval_ms: int) -> str:
-    """Return "10 s", "1.5 s", "5 min"."""
-    minutes, rest = divmod(interval_ms, 60_000)
-    if rest or not minutes:
-        return Phrase("{count} s", count=f"{interval_ms / 1000:g}")
-    return Phrase("{count} min", count=str(minutes))
 
 
 def operation_text(operation: str, interval_ms: int | None) -> str:

@@ -11,6 +11,7 @@ from ha_report.cluster.model.configuration import MachineFacts
 from ha_report.cluster.model.core import Event, InputFile, OperationRecord, Snapshot
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import duration_text
 
 _Row = TypeVar("_Row", bound=tuple[Any, ...])
 _Shifts = Mapping[str | None, int]  # microseconds to add, by node
@@ -98,13 +99,17 @@ def _shifted_snapshot(snapshot: Snapshot, owner: str | None, shifts: _Shifts) ->
 
 
 def _skew_caveat(skew: ClockSkew) -> str:
-    words = {"node": skew.node, "reference": skew.reference, "seconds": round(abs(skew.behind_us) / SECOND)}
+    words = {
+        "node": skew.node,
+        "reference": skew.reference,
+        "length": duration_text(round(abs(skew.behind_us) / SECOND)),
+    }
     if skew.is_correctable:
         return Phrase(
-            "the clocks on {node} and {reference} differ by {seconds} s; times are by the clock on {reference}", **words
+            "the clocks on {node} and {reference} differ by {length}; times are by the clock on {reference}", **words
         )
     return Phrase(
-        "the clocks on {node} and {reference} differed by {seconds} s, so durations and the order of events may be wrong",
+        "the clocks on {node} and {reference} differed by {length}, so durations and the order of events may be wrong",
         **words,
     )
 
@@ -112,8 +117,9 @@ def _skew_caveat(skew: ClockSkew) -> str:
 def _step_caveats(events: Sequence[Event]) -> Iterator[str]:
     for time_us, node, size_us in sorted(steps_in_running_cluster(events))[-_MAX_STEPS:]:
         yield Phrase(
-            "the clock on {node} was stepped by {seconds} s at {time}; downtimes allow for this, other durations do not",
+            "the clock on {node} was stepped by {sign}{length} at {time}; downtimes allow for this, other durations do not",
             node=node,
-            seconds=f"{size_us / SECOND:+.0f}",
+            sign="-" if size_us < 0 else "+",
+            length=duration_text(abs(size_us) / SECOND),
             time=TimeWord(time_us, dated=True),
         )

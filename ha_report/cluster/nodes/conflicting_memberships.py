@@ -19,6 +19,7 @@ from ha_report.cluster.nodes.partitions import Partition, is_blocked_by_lost_quo
 from ha_report.cluster.time_order import follows_within, untimed_first
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.history.run_intervals import concurrent_runs_during
+from ha_report.logs.reader.positions import first_lines
 
 
 class SeparatedNodes(NamedTuple):
@@ -99,7 +100,7 @@ def _node_state_lines(data: ClusterData, views: tuple[View, View]) -> list[Evide
     """Return the lines of each output that list the online and the offline nodes."""
     evidence: list[Evidence] = []
     for view in views:
-        near = data.quotes.around(Source(view.snapshot.file, 1), 0, 60)
+        near = first_lines(data, view.snapshot.file, 60)
         lines = [line for line in near if line not in evidence]
         evidence += [
             line

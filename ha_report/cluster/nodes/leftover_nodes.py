@@ -13,6 +13,7 @@ from ha_report.cluster.config.lookups import corosync_node_list
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import Evidence, NodeState, Snapshot, Source, has_name
+from ha_report.logs.reader.positions import first_lines
 
 _MAX_STATUS_LINES = 400  # lines of a status in which the entry is searched
 
@@ -65,7 +66,7 @@ def _leftovers_in_status(data: ClusterData, snapshots: Iterable[Snapshot]) -> It
     for snapshot in snapshots:
         if not snapshot.leftovers:
             continue
-        lines = data.quotes.around(Source(snapshot.file, 1), 0, _MAX_STATUS_LINES)
+        lines = first_lines(data, snapshot.file, _MAX_STATUS_LINES)
         for node in snapshot.leftovers:
             name = re.escape(node.name)
             entry = re.compile(

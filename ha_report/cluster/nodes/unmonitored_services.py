@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
-from ha_report.cluster.model.core import RUNNING, Evidence, Source, base_name
+from ha_report.cluster.model.core import RUNNING, Evidence, base_name
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
 from ha_report.files.safe_regex import lazy_compile
 
@@ -59,7 +59,7 @@ def _process_list_lines(data: ClusterData, node: str) -> list[Evidence]:
             and entry.path.endswith(_PROCESS_LIST_FILE)
             and (entry.node == node or entry.path.endswith(f"{node}{_PROCESS_LIST_FILE}"))
         ):
-            lines = data.quotes.around(Source(entry.path, 1), 0, _MAX_LINES)
+            lines = data.quotes.line_range(entry.path, 1, _MAX_LINES)
             header = next((number for number, line in enumerate(lines) if _PS_HEADER.match(line.text)), None)
             if header is not None:
                 return list(lines[header:])

@@ -4,7 +4,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, JOB_TO_MONITOR
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.reader.jobs import ScheduledJob, scheduled_jobs
+from ha_report.logs.reader.scheduled_jobs import ScheduledJob, scheduled_jobs
 from ha_report.times import microseconds
 from ha_report.troubles.model import TimeRange
 

@@ -34,6 +34,7 @@ from ha_report.cluster.time_tolerances import (
 )
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_clarity import without_harmless_errors
+from ha_report.logs.reader.positions import lines_from
 from ha_report.times import SECOND
 from ha_report.wording.phrases import join_escaped_lines
 
@@ -227,7 +228,7 @@ def _manual_run_output(data: ClusterData, last_lines: dict[str, int]) -> Iterato
     for result in results:
         if _MANUAL_RUN_RESULT.search(result.text) is None:
             continue
-        for line in data.quotes.around(Source(result.file, result.line), 0, _LINES_BEFORE)[1:]:
+        for line in lines_from(data, Source(result.file, result.line), _LINES_BEFORE)[1:]:
             if _END_OF_OUTPUT.search(line.text):
                 break
             if event := _event_from_output(result, _PRINTED_PREFIX.sub("", line.text), line.line):

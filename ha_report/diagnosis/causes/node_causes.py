@@ -24,7 +24,6 @@ from ha_report.history.reboot_causes import BootEnd, ShutdownKind, panic_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.message_form import without_header
-from ha_report.logs.reader.routine import is_login
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.from_lost_nodes import NodeTrouble
@@ -226,12 +225,7 @@ def suspect_of_loss(data: ClusterData, trouble: Trouble, nodes: Iterable[str], t
     parts = [Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(data, change.sources))]
     for message in evidence.logged(TimeRange(change.time_us, down_us), _NETWORK_WORDS.search, change.node):
         line, text = message.line_texts[0]
-        if (
-            message.program not in (*CLUSTER_DAEMONS, "sudo")
-            and _NETWORK_WORDS.search(text)
-            and not is_login(message)
-            and len(parts) == 1
-        ):
+        if message.program not in (*CLUSTER_DAEMONS, "sudo") and _NETWORK_WORDS.search(text) and len(parts) == 1:
             parts.append(
                 Part(
                     Aspect.CAUSE, Phrase("After that change the log says: {line}.", line=without_header(line)), (line,)

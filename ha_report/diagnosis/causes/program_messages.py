@@ -20,7 +20,6 @@ from ha_report.cluster.operations.folded_failures import (
     is_result_logged,
 )
 from ha_report.cluster.time_order import is_before
-from ha_report.cluster.time_tolerances import PROGRAM_CLOCKS_S
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.pasted_lines import (
     PastedLine,
@@ -29,6 +28,7 @@ from ha_report.diagnosis.causes.pasted_lines import (
     pasted_lines,
     unresolved_lines,
 )
+from ha_report.evidence.adjacent import logged_just_before
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.said import collected_lines, in_own_logs
 from ha_report.files.safe_regex import lazy_compile
@@ -45,8 +45,7 @@ from ha_report.logs.lines.message_form import (
     without_varying_numbers,
 )
 from ha_report.logs.lines.message_gist import is_stack_frame
-from ha_report.logs.lines.quotes import is_routine
-from ha_report.logs.lines.timestamps import stamp_of, stamps_of
+from ha_report.logs.lines.timestamps import stamps_of
 from ha_report.logs.reader.continuations import statements_in
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.log_text import few_repeats
@@ -61,7 +60,6 @@ _BACKGROUND_PROGRAM = lazy_compile(
 )
 _PID_FILE = lazy_compile(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it before each start
 _MAX_UNCUT_LENGTH = 200  # characters that `bare_message` leaves whole
-_LINES_ABOVE, _ABOVE_S = 60, 30  # searched above a daemon's message, in the same file
 _LINES_OF_INFO = 2
 _MAX_REPEATS = 20  # of another program's line, that are parsed
 _KINDS_WITH_LOG_TIME = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # their time, if any, comes from a log
@@ -168,7 +166,7 @@ def related_messages(
 
     def is_wanted(line: str) -> bool:
         is_telling = (names and naming.search(line.lower())) or (is_informative(line) and is_new(line))
-        return bool(is_telling) and (is_daemon or is_outside_cluster(line)) and not is_routine(line)
+        return bool(is_telling) and (is_daemon or is_outside_cluster(line))
 
     lines: list[tuple[ProgramMessage, str]] = []
     for message in evidence_on(data, trouble).logged(period, is_wanted, node):
@@ -272,11 +270,9 @@ def _lines_above(data: ClusterData, trouble: Trouble) -> Iterator[ProgramMessage
     if trouble.agent is not None or not trouble.reports:
         return
     source = Source(trouble.reports[0].file, trouble.reports[0].line)
-    reported = stamp_of(data.quotes.evidence(source).text)
-    for line in reversed(data.quotes.around(source, _LINES_ABOVE, -1)):
-        written, fields = stamp_of(line.text), data.fields_of(line.text)
-        is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S)
-        if is_near and (fields.program is None or matches_program_name(fields.program.lower(), trouble.speakers)):
+    for line in logged_just_before(data, source):
+        fields = data.fields_of(line.text)
+        if fields.program is None or matches_program_name(fields.program.lower(), trouble.speakers):
             origin = MessageOrigin.SERVICE if fields.program else MessageOrigin.PASTE
             message = _program_message(line, fields.message, origin, fields.program or "", trouble.time_us)
             # Some daemons write no level to the system log.

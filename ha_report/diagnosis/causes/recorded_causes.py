@@ -19,7 +19,7 @@ from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.from_lost_nodes import NodeTrouble
 from ha_report.troubles.model import Trouble, TroubleKind
-from ha_report.wording.phrases import format_time, listed
+from ha_report.wording.phrases import duration_text, format_time, listed
 
 
 def recorded_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause | None:
@@ -145,7 +145,7 @@ def _loss_cause(data: ClusterData, trouble: NodeTrouble, result: Cause) -> Cause
         seconds = silence.lines[0].number("lateness")
         steps = stall_steps(data, trouble.node, seconds, silence.lines[0].time_us)
         return cause._replace(
-            clause=Phrase("the whole node stood still for {seconds} s", seconds=int(seconds)), fix=tuple(steps)
+            clause=Phrase("the whole node stood still for {length}", length=duration_text(seconds)), fix=tuple(steps)
         )
     if silence.kind is SilenceKind.COROSYNC_HELD:
         return _held_corosync(

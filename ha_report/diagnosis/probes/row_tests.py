@@ -296,7 +296,7 @@ def no_memory(inquiry: Inquiry) -> TestResult:
     file = next((path for path in files if posixpath.basename(path) == "sysstats.txt"), None)
     if not _is_node_data_relevant(inquiry) or inquiry.context or file is None:
         return _UNKNOWN
-    lines = inquiry.data.quotes.around(Source(file, 1), 0, _MAX_LINES)
+    lines = inquiry.data.quotes.line_range(file, 1, _MAX_LINES)
     sizes = {match[1]: (int(match[2]), line.line) for line in lines if (match := _MEMORY.match(line.text))}
     if sizes.keys() != {"Total", "Available"} or sizes["Available"][0] * 2 <= sizes["Total"][0]:
         return _UNKNOWN

@@ -178,7 +178,7 @@ def _layers(data: ClusterData, node: str) -> list[Layer]:
     resource = "drbd"
     files = (entry.path for entry in data.inputs if entry.node == node)
     for file in (path for path in files if path.endswith(("/disks.txt", "/drbd.conf", "/lsblk"))):
-        for line in data.quotes.around(Source(file, 1), 0, _MAX_LINES):
+        for line in data.quotes.line_range(file, 1, _MAX_LINES):
             source = Source(line.file, line.line)
             if match := _LSBLK.match(line.text):
                 lsblk_parents = [

@@ -1,9 +1,8 @@
 """What the logs show of a timeout: jobs that ran throughout it, and what the service was doing when it was stopped."""
 
-import posixpath
-from collections.abc import Iterator, Sequence
+import math
+from collections.abc import Iterator
 from statistics import median
-from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configured_resources
@@ -17,27 +16,24 @@ from ha_report.evidence.said import first_of_each_shape
 from ha_report.evidence.voice import voice_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.gathered_sections import gathered_sections
-from ha_report.logs.reader.jobs import cron_job_in, finished_command_in, finished_unit_in, unit_job_in
+from ha_report.logs.reader.jobs import (
+    cron_runs,
+    finished_unit_in,
+    may_report_run,
+    unit_job_in,
+    unit_runs,
+)
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import node_messages, system_messages
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
 from ha_report.troubles.model import TimeRange, Trouble
-from ha_report.wording.phrases import format_time
+from ha_report.wording.phrases import duration_text, format_time
 
-_JOB_LINE = lazy_compile(r"(?i:crond?)\[|systemd\[1\]: (?:[A-Za-z ]{0,16} )?[\w@.:-]+\.service")
-_SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+|^ *[\w./-]+(?= |$)")
-_PID = lazy_compile(r"\[(\d{1,9})\]")
 _LOCK_FILE = lazy_compile(r"(?:\b|_)(?:lock|lck)\b")
 _FAR_LONGER = 3  # times the usual duration
 _MAX_CLUES = 3
-
-
-class _JobRun(NamedTuple):
-    name: str
-    start: LogMessage
-    end_us: int | None  # None: it had not ended
 
 
 def long_job_clues(data: ClusterData, trouble: Trouble, run: TimeRange) -> Iterator[Clue]:
@@ -46,9 +42,9 @@ def long_job_clues(data: ClusterData, trouble: Trouble, run: TimeRange) -> Itera
         return
     boots = [boot.time_us for boot in boots_by_node(data).get(trouble.node, ()) if boot.time_us < run.begin_us]
     period = TimeRange(max([run.begin_us - JOB_HISTORY, *boots]), run.end_us + STOP_FOLLOWS_MONITOR)
-    messages = system_messages(data, trouble.node, period, _is_job_line)
+    messages = system_messages(data, trouble.node, period, may_report_run)
     managed = {unit_name(resource.agent) for resource in configured_resources(data)}
-    jobs = [job for job in (*_cron_runs(messages), *_unit_runs(messages)) if job.name not in managed]
+    jobs = [job for job in (*cron_runs(messages), *unit_runs(messages)) if job.name not in managed]
     throughout = [
         job
         for job in jobs
@@ -71,7 +67,8 @@ def long_job_clues(data: ClusterData, trouble: Trouble, run: TimeRange) -> Itera
             )
         ]
         if others:
-            clauses.append(Phrase("it usually ends within {seconds} s", seconds=int(median(others) // SECOND) + 1))
+            usual = duration_text(median(others) // SECOND + 1, math.ceil)
+            clauses.append(Phrase("it usually ends within {length}", length=usual))
         proof = job.start.lines[:1]
         needs = {
             need.word(0): need for need in system_of(data, trouble.node).needs if need.resource == trouble.resource
@@ -90,7 +87,7 @@ def shared_file_clues(data: ClusterData, trouble: Trouble, run: TimeRange, comma
         return
     period = TimeRange(run.begin_us - JOB_HISTORY, run.begin_us + ROUNDING)
     clues: dict[str, Clue] = {}
-    for message in system_messages(data, trouble.node, period, _is_job_line):
+    for message in system_messages(data, trouble.node, period, may_report_run):
         job, shared = unit_job_in(message), paths.intersection(message.text.rstrip(".").split())
         if job is None and (finished := finished_unit_in(message)):
             clues.pop(finished, None)
@@ -99,48 +96,6 @@ def shared_file_clues(data: ClusterData, trouble: Trouble, run: TimeRange, comma
             both = Phrase("both it and {resource} use {path}", resource=trouble.resource, path=min(shared))
             clues[job.unit] = Clue(Phrase.joined([started, both], "; "), message.lines[:1], instant(message.time_us))
     yield from list(clues.values())[-_MAX_CLUES:]
-
-
-def _is_job_line(line: str) -> bool:
-    return _JOB_LINE.search(line) is not None
-
-
-def _pid(message: LogMessage) -> int:
-    found = _PID.search(message.lines[0].text)
-    return int(found[1]) if found else 0
-
-
-def _cron_runs(messages: Sequence[LogMessage]) -> Iterator[_JobRun]:
-    """Yield the runs whose end cron would log: cronie as CMDEND, Debian's as the end of the parent's PAM session."""
-    sessions = {_pid(line): line.time_us for line in messages if "(cron:session): session opened" in line.text}
-    closed = {_pid(line): line.time_us for line in messages if "(cron:session): session closed" in line.text}
-    jobs = [(line, job) for line in messages if (job := cron_job_in(line))]
-    ends = [(line.time_us, command) for line in messages if (command := finished_command_in(line))]
-    for line, job in sorted(jobs, key=lambda pair: _pid(pair[0])):
-        scripts = _SCRIPT.findall(job.command)
-        if not scripts:
-            continue
-        name = posixpath.basename(next((script for script in scripts if "/" in script), scripts[0]).strip())
-        parents = [
-            pid for pid, time_us in sessions.items() if pid < _pid(line) and abs(line.time_us - time_us) <= ROUNDING
-        ]
-        if parents:
-            del sessions[min(parents)]
-            yield _JobRun(name, line, closed.get(min(parents)))
-        elif ends:
-            later = (time_us for time_us, command in ends if command == job.command and time_us >= line.time_us)
-            yield _JobRun(name, line, next(later, None))
-
-
-def _unit_runs(messages: Sequence[LogMessage]) -> Iterator[_JobRun]:
-    starting: dict[str, LogMessage] = {}
-    for message in messages:
-        job, finished = unit_job_in(message), finished_unit_in(message)
-        if job and job.verb == "Starting":
-            starting[job.unit] = message
-        elif finished and finished in starting:
-            yield _JobRun(finished, starting.pop(finished), message.time_us)
-    yield from (_JobRun(unit, message, None) for unit, message in starting.items())
 
 
 def interrupted_work_clues(data: ClusterData, trouble: Trouble, run: TimeRange) -> Iterator[Clue]:
@@ -160,9 +115,9 @@ def interrupted_work_clues(data: ClusterData, trouble: Trouble, run: TimeRange) 
     ]
     last_words: dict[int, LogMessage] = {}  # of each process that complained: the error, or the detail that follows it
     for message in own:
-        error = last_words.get(_pid(message))
+        error = last_words.get(message.pid)
         if message.level in ("error", "crit") or (error and message.level is None and error.time_us == message.time_us):
-            last_words[_pid(message)] = message
+            last_words[message.pid] = message
     for clue in map(clue_of, first_of_each_shape(last_words.values())[:_MAX_CLUES]):
         sentence = Phrase("as {resource} was stopped, it logged: “{words}”", resource=trouble.resource, words=clue.text)
         yield Clue(sentence, clue.proof, clue.time)

@@ -13,7 +13,7 @@ from ha_report.times import MILLISECOND, SECOND
 from ha_report.translation import Phrase
 from ha_report.troubles.from_lost_nodes import NodeTrouble
 from ha_report.troubles.model import Trouble
-from ha_report.wording.phrases import format_time
+from ha_report.wording.phrases import duration_text, format_time
 
 _DETECTION = 2.2  # token timeouts from the silence to its report: the token, then the consensus
 _MEMORY_PRESSURE, _IO_PRESSURE, _SWAPPED_PAGES = 40, 70, 1000
@@ -72,8 +72,8 @@ def _pause(data: ClusterData, node: str | None, since_us: int, noticed_us: int, 
         late_us = round(sample.number("lateness") * SECOND)
         if late_us + TICK_S * SECOND >= token_us and since_us <= sample.time_us <= noticed_us + late_us:
             observation = Phrase(
-                "the recorder could not run for {seconds} s, until {time}",
-                seconds=late_us // SECOND,
+                "the recorder could not run for {length}, until {time}",
+                length=duration_text(late_us / SECOND),
                 time=format_time(sample.time_us),
             )
             return NodeSilence(SilenceKind.STOOD_STILL, observation, (sample,), _shortage(sample))

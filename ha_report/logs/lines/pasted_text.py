@@ -1,7 +1,8 @@
 """Reads the last lines of files that a person selected, such as a paste or a single log, as opposed to a bundle."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.model.core import Evidence, InputFile, Source
+from ha_report.cluster.model.core import Evidence, InputFile
+from ha_report.logs.reader.positions import last_lines
 
 _TAIL_LINES = 1000  # lines before the end of a file; further back, only the lines around a trouble are read again
 _MAX_COMPRESSED_LINES = 10_000  # a longer compressed file is not unpacked a second time
@@ -17,5 +18,5 @@ def pasted_text(data: ClusterData) -> dict[str, list[Evidence]]:
 def _last_lines(data: ClusterData, entry: InputFile) -> list[Evidence]:
     if entry.lines > _MAX_COMPRESSED_LINES and data.quotes.is_compressed(entry.path):
         return []
-    lines = data.quotes.around(Source(entry.path, data.quotes.line_count(entry.path) or entry.lines), _TAIL_LINES, 0)
+    lines = last_lines(data, entry.path, _TAIL_LINES)
     return [line for line in lines if line.text]

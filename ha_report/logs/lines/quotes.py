@@ -1,17 +1,14 @@
-"""Reads lines of the input files again, to quote them as proof and to show or search the lines around them."""
+"""Fetches lines of the input files by their numbers, to quote them.  Searching a log is left to `logs.reader`."""
 
 from __future__ import annotations
 
-import re
 from array import array
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
-from itertools import chain, islice, takewhile
-from operator import attrgetter
 from pathlib import Path
 from typing import BinaryIO
 
@@ -29,20 +26,6 @@ _QUOTED_BYTES = 4 * MAX_QUOTE_LENGTH  # enough for that many characters of UTF-8
 _WRAPPED_LINE = lazy_compile(r".* (?:status|origin)=.*,")
 _CONTINUATION = lazy_compile(r"\s+(?:last-rc-change|last-failed|last-successful|completed)=")
 _MAX_LINES_BACKWARDS = 300  # up to this distance, reading backwards from a known offset is faster
-_PAGE_LINES = 100  # lines per cached page
-_MAX_PAGES = 100  # the search for lines that are not routine ends after this many pages
-_LinePredicate = Callable[[Evidence], bool]
-_ROUTINE_MESSAGES = {
-    r"(?:CROND?|crond?|/USR/SBIN/CRON)": r"\(\S+\) CMD(?:END)? \(",
-    r"(?:CROND?|crond?|sshd(?:-session)?|\(systemd\)|systemd)": r"pam_unix\([\w-]+:session\): session (?:opened|closed) ",
-    r"sshd(?:-session)?": r"Accepted \S+ for |Failed password for |Invalid user |Received disconnect from |Disconnected from "
-    r"|Connection (?:closed|reset) by ",
-    "systemd-logind": r"New session |Removed session |Session \S+ logged out",
-    "systemd": r"Start(?:ed|ing) (?:session-\w+\.scope - )?Session |session-\w+\.scope: (?:Succeeded|Deactivated|Consumed)",
-}
-_ROUTINE = lazy_compile(
-    "|".join(rf" {program}(?:\[\d+\])?: (?:{message})" for program, message in _ROUTINE_MESSAGES.items())
-)
 
 
 @dataclass(repr=False)
@@ -90,14 +73,9 @@ class Quotes:
         self._checkpoints: dict[str, list[tuple[int, int]]] = {}  # for files without known offsets
         self._prefetched: dict[tuple[str, int, int], tuple[str, ...]] = {}
         self._lines = lru_cache(maxsize=4096)(self._read)
-        self._non_routine_lines = lru_cache(maxsize=16)(self._without_routine)  # several rules search the same lines
-        self._page = lru_cache(maxsize=4 * _MAX_PAGES)(self._read_page)
-        self._last_matches: dict[Source, Evidence] = {}  # the last matches, which are quoted next
 
     def evidence(self, source: Source) -> Evidence:
         """Return the line at `source` as proof; with an empty text if it can no longer be read."""
-        if source in self._last_matches:
-            return self._last_matches[source]
         text = "".join(self._lines(source.file, source.line, source.line))
         if text.endswith(",") and _WRAPPED_LINE.fullmatch(text):
             text += self._continuation(source)
@@ -110,57 +88,7 @@ class Quotes:
 
     def line_range(self, file: str, first: int, last: int) -> list[Evidence]:
         """Return all lines from `first` to `last`."""
-        if self.is_compressed(file) or not 0 < first <= last - _PAGE_LINES or last > self.line_count(file):
-            return _numbered(file, self._lines(file, first, last), first)
-        pages, skipped = range((first - 1) // _PAGE_LINES, (last - 1) // _PAGE_LINES + 1), (first - 1) % _PAGE_LINES
-        return [*chain.from_iterable(self._page(file, page) for page in pages)][skipped : skipped + last - first + 1]
-
-    def around(self, source: Source, before: int, after: int, is_near: _LinePredicate = bool) -> list[Evidence]:
-        """Return the line at `source` with `before` lines before it and `after` lines after it, without routine lines.
-
-        Each routine line is replaced by a line from further away, as long as `is_near` accepts it.
-        """
-        file, first, last = source.file, max(source.line - before, 1), source.line + after
-        near, has_routine = self._non_routine_lines(file, first, last)
-        if not has_routine:
-            return [*near]
-        above = bisect_left(near, source.line, key=attrgetter("line"))
-        earlier = (
-            line
-            for page in _pages_to_search(first - 1, -1)
-            for line in self._page(file, page)[::-1]
-            if line.line < first
-        )
-        if source.line == 1:
-            pages = range(last // _PAGE_LINES, self.line_count(file) // _PAGE_LINES + 1)
-        else:
-            pages = _pages_to_search(last, 1)
-        later = (line for page in pages for line in self._page(file, page) if line.line > last)
-        wanted_before, wanted_after = before - above, after + 1 - (len(near) - above)
-        return [
-            *_extra_lines(earlier, wanted_before, is_near)[::-1],
-            *near,
-            *_extra_lines(later, wanted_after, is_near),
-        ]
-
-    def matching(self, source: Source, radius: int, pattern: re.Pattern[str]) -> list[Evidence]:
-        """Return the lines that match, up to `radius` lines before and after `source`."""
-        lines = self.around(source, radius, radius)
-        self._last_matches = {Source(line.file, line.line): line for line in lines if pattern.search(line.text)}
-        return list(self._last_matches.values())
-
-    def _without_routine(self, file: str, first: int, last: int) -> tuple[list[Evidence], bool]:
-        """Return a range of lines without the routine ones, and whether there were any."""
-        lines = self.line_range(file, first, last)
-        non_routine = [line for line in lines if not is_routine(line.text)]
-        return non_routine, len(non_routine) < len(lines)
-
-    def _read_page(self, file: str, page: int) -> list[Evidence]:
-        """Return the lines of a page; none if a long compressed file would have to be unpacked for it."""
-        first, last, offsets = page * _PAGE_LINES + 1, (page + 1) * _PAGE_LINES, self._offsets[file]
-        if first > offsets.total or (not offsets.checkpoints and first > _PAGE_LINES * _MAX_PAGES):
-            return []
-        return _numbered(file, self._read(file, first, last), first)
+        return [Evidence(file, number, text) for number, text in enumerate(self._lines(file, first, last), first)]
 
     def path_of(self, file: str) -> Path | None:
         """Return where the text of an input is."""
@@ -235,19 +163,6 @@ class Quotes:
             return ()
 
 
-def _numbered(file: str, texts: Iterable[str], first: int) -> list[Evidence]:
-    return [Evidence(file, number, text) for number, text in enumerate(texts, first)]
-
-
-def _extra_lines(lines: Iterable[Evidence], limit: int, is_near: _LinePredicate) -> list[Evidence]:
-    return [*islice(takewhile(is_near, (line for line in lines if not is_routine(line.text))), max(limit, 0))]
-
-
-def _pages_to_search(line: int, step: int) -> range:
-    """Return the pages that are searched from `line` on, forwards or backwards."""
-    return range(line // _PAGE_LINES, max(line // _PAGE_LINES + step * _MAX_PAGES, -1), step)
-
-
 def _checkpoint_before(checkpoints: list[tuple[int, int]], line: int) -> tuple[int, int]:
     return checkpoints[bisect_right(checkpoints, line - 1, key=lambda offset: offset[1]) - 1]
 
@@ -317,9 +232,3 @@ def _from_newline(block: bytes) -> bytes:
 
 def _decoded(lines: Iterable[bytes]) -> tuple[str, ...]:
     return tuple([line.decode("utf-8", "replace").rstrip("\r")[:MAX_QUOTE_LENGTH] for line in lines])
-
-
-@lru_cache(maxsize=2048)  # neighbouring troubles share their lines
-def is_routine(line: str) -> bool:
-    """Say whether a line is a routine message of cron or a login; the program is the word before the first ": "."""
-    return _ROUTINE.match(line, line.rfind(" ", 0, line.find(": "))) is not None

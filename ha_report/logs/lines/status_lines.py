@@ -3,8 +3,9 @@
 from collections.abc import Callable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.core import Evidence, NodeState, Snapshot, Source, has_name
+from ha_report.cluster.model.core import Evidence, NodeState, Snapshot, has_name
 from ha_report.cluster.nodes.fence_devices import fence_devices
+from ha_report.logs.reader.positions import first_lines
 
 
 def status_line_of(data: ClusterData, name: str, *words: str) -> tuple[Evidence, ...]:
@@ -23,7 +24,7 @@ def _latest_matching_lines(
 ) -> tuple[Evidence, ...]:
     is_node = name in data.strangers or any(node.name == name for node in data.nodes)
     for snapshot in reversed(snapshots):
-        lines = (line for line in data.quotes.around(Source(snapshot.file, 1), 0, 400) if matches(line.text))
+        lines = (line for line in first_lines(data, snapshot.file, 400) if matches(line.text))
         if matching := tuple(line for line in lines if not name or has_name(line.text, name, of_node=is_node)):
             return matching
     return ()

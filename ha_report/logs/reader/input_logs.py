@@ -61,10 +61,10 @@ class InputLog(NamedTuple):
 def input_logs(data: ClusterData) -> list[InputLog]:
     """Return the inputs that are logs, also those of programs that ha-report does not know."""
     logs = []
-    for entry, path in _readable_inputs(data):
+    for entry, _ in _readable_inputs(data):
         is_of_service = _may_be_service_log(entry.path)
         if is_known_log(entry) or is_of_service or _NAME_OF_A_LOG.search(entry.path):
-            log = _input_log(data, entry, path)
+            log = _input_log(data, entry)
             if is_known_log(entry) or log.open().has_dated_lines or (is_of_service and log.open().ends_with_time):
                 logs.append(log)
     return logs
@@ -73,8 +73,8 @@ def input_logs(data: ClusterData) -> list[InputLog]:
 def job_lists(data: ClusterData) -> list[InputLog]:
     """Return cron's own logs, and the collector's lists of jobs, whose lines are shortened copies."""
     return [
-        _input_log(data, entry, path)
-        for entry, path in _readable_inputs(data)
+        _input_log(data, entry)
+        for entry, _ in _readable_inputs(data)
         if entry.format == "system-jobs" or entry.path.rpartition("/")[2] in ("cron", "cron.log")
     ]
 
@@ -86,14 +86,14 @@ def _readable_inputs(data: ClusterData) -> Iterator[tuple[InputFile, Path]]:
             yield entry, path
 
 
-def _input_log(data: ClusterData, entry: InputFile, path: Path) -> InputLog:
+def _input_log(data: ClusterData, entry: InputFile) -> InputLog:
     is_packed, is_partial = data.quotes.is_compressed(entry.path), entry.path in _too_large_to_unpack(data)
     writers = {entry.node, *(event.writer for event in _events_by_file(data)[entry.path])}
     if is_vendor_trace(entry.path):
         writers.clear()  # its storage may be shared
     return InputLog(
         name=entry.path,
-        open=cache(partial(_open, data, entry, path, is_partial=is_partial)),
+        open=cache(lambda: line_times_of(data, text_of(data, entry.path), entry.path)),
         writers=frozenset(filter(None, writers)),
         span=_span_of(entry) if is_packed else None,
         is_partial=is_partial,
@@ -177,11 +177,21 @@ def _span_of(entry: InputFile) -> tuple[int, int] | None:
     return entry.first_time_us - AROUND_WINDOW, entry.last_time_us + AROUND_WINDOW
 
 
-def _open(data: ClusterData, entry: InputFile, path: Path, *, is_partial: bool) -> LineTimes:
-    offsets = data.quotes.offsets_of(entry.path)
+@per_cluster
+def _inputs_by_name(data: ClusterData) -> dict[str, InputFile]:
+    return {entry.path: entry for entry in data.inputs}
+
+
+@per_cluster
+def text_of(data: ClusterData, name: str) -> TextFile:
+    """Open an input, for the look-ups by time and by position.  One that cannot be read has no lines."""
+    entry, path = _inputs_by_name(data).get(name), data.quotes.path_of(name)
+    if entry is None or path is None:
+        return TextFile(name)
+    offsets = data.quotes.offsets_of(name)
     file = TextFile(entry.path, entry.node, entry.format, line_map=data.line_maps.get(entry.path))
     try:
-        if is_partial:
+        if name in _too_large_to_unpack(data):
             file.pages = [page_in_memory(first, text) for first, text in offsets.kept.chunks()]
             file.remarks.append("only the lines around its events are read; set TMPDIR to a directory with more room")
         elif offsets.checkpoints:
@@ -191,7 +201,7 @@ def _open(data: ClusterData, entry: InputFile, path: Path, *, is_partial: bool) 
             file.pages = unpacked_pages(path) if is_compressed(path) else list(pages_of(path))
     except OSError as error:
         file.remarks.append(f"cannot be read again: {error.strerror}")
-    return line_times_of(data, file, entry.path)
+    return file
 
 
 def _pages_between_checkpoints(path: Path, offsets: LineOffsets) -> Iterator[TextPage]:

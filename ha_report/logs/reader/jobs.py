@@ -1,26 +1,25 @@
-"""Parses what cron and systemd log when they run a job, and finds the runs of cron jobs and timers in a period."""
+"""Parses what cron and systemd log when they run a job."""
 
+import posixpath
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.model.core import Evidence
-from ha_report.cluster.nodes.unit_setup import with_unit_name
+from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
-from ha_report.logs.reader.input_logs import job_lists
-from ha_report.logs.reader.merged_logs import LogReader, nodes_of
 from ha_report.logs.reader.message import LogMessage
-from ha_report.logs.reader.node_messages import system_messages, whole_seconds
-from ha_report.troubles.model import TimeRange
 
-_CRON_JOB = lazy_compile(r"\((?P<user>\S+)\) CMD \((?P<command>.+)\)")
-_CRON_END = lazy_compile(r"\(\S+\) CMDEND \((?P<command>.+)\)")
+CRON_PROGRAMS = r"CROND?|crond?|/USR/SBIN/CRON"
+CRON_RECORD = r"\((?P<user>\S+)\) CMD(?P<end>END)? \("  # how the message of a job's start or end begins
+_CRON_JOB = lazy_compile(rf"{CRON_RECORD}(?P<command>.+)\)")
+_SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
+_PROGRAM = lazy_compile(r"(?<![^\s(])[\w./-]+(?![^\s;)])")
+_JOB_LINE = lazy_compile(r"(?i:crond?)\[|systemd\[1\]: (?:[A-Za-z ]{0,16} )?[\w@.:-]+\.service")
 _UNIT_JOB = lazy_compile(r"(?P<verb>Starting|Started|Stopping|Reloading) (?P<unit>[\w@.:-]+\.(?:service|mount))\b")
 _UNIT_END = lazy_compile(
     r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |\.$|: Deactivated|: Succeeded|: Failed with)"
 )
-_TIMER_RUN = lazy_compile(r"Starting (?P<name>.+?)(?: - .*|\.\.\.)$")  # an older systemd gives only the description
-_MAX_TIMERS = 5000
+_STARTING = lazy_compile(r"Starting (?P<name>.+?)(?: - .*|\.\.\.)$")  # an older systemd gives only the description
 
 
 class CronJob(NamedTuple):
@@ -28,6 +27,12 @@ class CronJob(NamedTuple):
 
     user: str
     command: str
+
+    @property
+    def name(self) -> str:
+        """The site's own script that it runs, or else its first program."""
+        program = _SCRIPT.search(self.command) or _PROGRAM.search(self.command)
+        return posixpath.basename(program[0].rstrip("/")) if program else self.command
 
 
 class UnitJob(NamedTuple):
@@ -37,12 +42,17 @@ class UnitJob(NamedTuple):
     unit: str
 
 
-class ScheduledJob(NamedTuple):
-    """One run of a cron job or a timer."""
+class JobRun(NamedTuple):
+    """A job from its start to its end."""
 
-    name: str  # its command or unit
-    time_us: int  # in whole seconds
-    line: Evidence
+    name: str
+    start: LogMessage
+    end_us: int | None  # None: it had not ended
+
+
+def may_report_run(line: str) -> bool:
+    """Say quickly whether `cron_runs` or `unit_runs` may need a line."""
+    return _JOB_LINE.search(line) is not None
 
 
 def may_report_job(line: str) -> bool:
@@ -53,13 +63,13 @@ def may_report_job(line: str) -> bool:
 def cron_job_in(message: LogMessage) -> CronJob | None:
     """Return the cron job whose start a message reports."""
     job = _CRON_JOB.match(message.text, 0, MAX_QUOTE_LENGTH)
-    return CronJob(job["user"], job["command"].strip()) if job else None
+    return CronJob(job["user"], job["command"].strip()) if job and not job["end"] else None
 
 
 def finished_command_in(message: LogMessage) -> str | None:
     """Return the command of the cron job whose end a message reports; only cronie logs that."""
-    end = _CRON_END.match(message.text, 0, MAX_QUOTE_LENGTH)
-    return end["command"].strip() if end else None
+    job = _CRON_JOB.match(message.text, 0, MAX_QUOTE_LENGTH)
+    return job["command"].strip() if job and job["end"] else None
 
 
 def unit_job_in(message: LogMessage) -> UnitJob | None:
@@ -74,42 +84,37 @@ def finished_unit_in(message: LogMessage) -> str | None:
     return end["unit"] if end else None
 
 
-def scheduled_jobs(data: ClusterData, node: str | None, period: TimeRange) -> list[ScheduledJob]:
-    """Return the cron jobs and timers that started on a node in a period: those in its system log, then the listed ones."""
-    messages = system_messages(data, node, period, may_report_job)
-    messages += _job_list_reader(data).messages(whole_seconds(period), [node] if node else [], wanted=may_report_job)
-    jobs = (
-        ScheduledJob(name, message.second_us, message.quoted_lines[0])
-        for message in messages
-        if (name := _scheduled_name(data, message))
-    )
-    return list(dict.fromkeys(jobs))
+def starting_name_in(message: LogMessage) -> str | None:
+    """Return the name or description of the unit that systemd is starting, by a message."""
+    start = _STARTING.match(message.text, 0, MAX_QUOTE_LENGTH) if message.program == "systemd" else None
+    return start["name"].strip() if start else None
 
 
-def _scheduled_name(data: ClusterData, message: LogMessage) -> str | None:
-    if job := cron_job_in(message):
-        return job.command.removesuffix(" ...")
-    run = _TIMER_RUN.match(message.text, 0, MAX_QUOTE_LENGTH) if message.program == "systemd" else None
-    return run["name"].strip() if run and _is_of_timer(data, message) else None
+def cron_runs(messages: Sequence[LogMessage]) -> Iterator[JobRun]:
+    """Yield the runs whose end cron would log: cronie as CMDEND, Debian's as the end of the parent's PAM session."""
+    sessions = {line.pid: line.time_us for line in messages if "(cron:session): session opened" in line.text}
+    closed = {line.pid: line.time_us for line in messages if "(cron:session): session closed" in line.text}
+    jobs = [(line, job) for line in messages if (job := cron_job_in(line))]
+    ends = [(line.time_us, command) for line in messages if (command := finished_command_in(line))]
+    for line, job in sorted(jobs, key=lambda pair: pair[0].pid):
+        parents = [
+            pid for pid, time_us in sessions.items() if pid < line.pid and abs(line.time_us - time_us) <= ROUNDING
+        ]
+        if parents:
+            del sessions[min(parents)]
+            yield JobRun(job.name, line, closed.get(min(parents)))
+        elif ends:
+            later = (time_us for time_us, command in ends if command == job.command and time_us >= line.time_us)
+            yield JobRun(job.name, line, next(later, None))
 
 
-def _is_of_timer(data: ClusterData, message: LogMessage) -> bool:
-    if message.source.file in _job_list_reader(data).logs:  # jobs.txt has only the units of timers
-        return True
-    if message.node is None:
-        return False
-    job = _UNIT_JOB.match(with_unit_name(data, message.node, message.text))
-    return job is not None and job["unit"] in _units_of_timers(data, message.node)
-
-
-@per_cluster
-def _job_list_reader(data: ClusterData) -> LogReader:
-    return LogReader(job_lists(data), data.fields_of, nodes_of(data))
-
-
-@per_cluster
-def _units_of_timers(data: ClusterData, node: str) -> set[str]:
-    """Return the services in the output of `systemctl list-timers`, which sos saves."""
-    list_files = (file for file in data.inputs if file.node == node and "list-timers" in file.path)
-    lines = (line for file in list_files for line in data.quotes.line_range(file.path, 1, _MAX_TIMERS))
-    return {word for line in lines for word in line.text.split() if word.endswith(".service")}
+def unit_runs(messages: Sequence[LogMessage]) -> Iterator[JobRun]:
+    """Yield the runs of services from systemd's "Starting" on."""
+    starting: dict[str, LogMessage] = {}
+    for message in messages:
+        job, finished = unit_job_in(message), finished_unit_in(message)
+        if job and job.verb == "Starting":
+            starting[job.unit] = message
+        elif finished and finished in starting:
+            yield JobRun(finished, starting.pop(finished), message.time_us)
+    yield from (JobRun(unit, message, None) for unit, message in starting.items())

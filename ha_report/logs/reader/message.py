@@ -41,6 +41,7 @@ _SHAPE_LENGTH = 400  # characters that are compared
 CLUSTER_PROGRAMS = r"(?:pacemaker[\w-]*|corosync|crmd|pengine|tengine|lrmd|attrd|cib|stonith(?:d|-ng)|ccm|heartbeat|openais|crm_\w+|cibadmin)\b"
 _CLUSTER_HEADER = lazy_compile(rf" {CLUSTER_PROGRAMS}(?: *\[\d|: | [a-z]+ +\[)")
 _HEADER_COLUMNS = 100
+_PID = lazy_compile(r"\[(\d{1,9})\]")
 UNIT = lazy_compile(r"(?<![\w@.:\\-])[\w@.:\\-]+\.(?:service|socket|mount)\b")
 Shape = tuple[str | None, str]
 
@@ -63,6 +64,12 @@ class LogMessage(NamedTuple):
     def source(self) -> Source:
         """Its first line."""
         return Source(self.lines[0].file, self.lines[0].line)
+
+    @property
+    def pid(self) -> int:
+        """The ID of the process that wrote it; 0 if its line has none."""
+        found = _PID.search(self.lines[0].text)
+        return int(found[1]) if found else 0
 
     @property
     def second_us(self) -> int:

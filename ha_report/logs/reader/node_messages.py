@@ -9,11 +9,12 @@ from ha_report.cluster.model.core import Evidence, InputFile
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
 from ha_report.cluster.nodes.node_system import denials_near
 from ha_report.cluster.time_tolerances import RELATED_LINES
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH, is_routine
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.log_text import LineFilter
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.sessions import is_session_line
 from ha_report.times import SECOND, end_of_moment
 from ha_report.troubles.model import TimeRange
 
@@ -84,7 +85,7 @@ def system_lines(data: ClusterData, node: str | None, time_us: int | None, patte
     """Return the matching lines near a time in a node's system logs and audit log, without those of logins and cron."""
 
     def matches(line: str) -> bool:
-        return pattern.search(line, 0, MAX_QUOTE_LENGTH) is not None and not is_routine(line[:MAX_QUOTE_LENGTH])
+        return pattern.search(line, 0, MAX_QUOTE_LENGTH) is not None and not is_session_line(line)
 
     messages = []
     if time_us is not None:

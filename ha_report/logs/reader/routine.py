@@ -17,14 +17,13 @@ from ha_report.history.run_intervals import run_intervals_of
 from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import is_complaint
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH, is_routine
-from ha_report.logs.reader.jobs import (
-    cron_job_in,
-)
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.logs.reader.jobs import cron_job_in
 from ha_report.logs.reader.log_text import LineFilter, after_header, few_repeats
 from ha_report.logs.reader.merged_logs import LogReader, log_reader, nodes_of
 from ha_report.logs.reader.message import UNIT, LogMessage, Shape, is_outside_cluster, shape_of, text_and_level
 from ha_report.logs.reader.node_messages import node_messages
+from ha_report.logs.reader.sessions import is_login
 from ha_report.times import microseconds
 from ha_report.troubles.model import TimeRange
 
@@ -52,9 +51,6 @@ _SYSTEM_START = lazy_compile(
     r"|systemd-journald: (?:(?:Runtime|System) Journal |Time spent on flushing |Received client request )|sshd: pam_env\("
 )
 _ACTION_FAILED = lazy_compile(r"\S+ (?!monitor)\w+ \(call \d+[^)]*\) exited with status [1-9]")  # at the level info
-_SESSION = lazy_compile(
-    r"pam_\w+\([\w-]+:session\): (?:session (?:opened|closed)|Could not set limit) |\(to \S+\) root on none"
-)
 _CONTROLLERS = ("pacemaker-controld", "crmd")
 _TROUBLE_LEVELS = ("warning", "error", "crit")
 
@@ -158,11 +154,6 @@ def _failure_lines(data: ClusterData) -> set[Source]:
 
 def _is_command(message: LogMessage) -> bool:
     return "; COMMAND=" in message.text or cron_job_in(message) is not None
-
-
-def is_login(message: LogMessage) -> bool:
-    """Say whether a message is about a session of ssh, su, sudo or cron."""
-    return is_routine(message.lines[0].text[:MAX_QUOTE_LENGTH]) or _SESSION.match(message.text) is not None
 
 
 def reports_trouble(message: LogMessage) -> bool:

@@ -110,7 +110,7 @@ def test_a_tool_that_names_the_thing_is_the_trigger(opened):
 def test_a_script_counts_if_it_changes_the_thing(opened, words, is_trigger):
     log = line(10, "CRON[5]: (root) CMD (/usr/local/bin/tidy)") + exits("open /opt/rates/a: No such file or directory")
     title = first_of(opened(log, culprits_txt=culprits("job tidy", words))).title
-    assert ("after the cron job tidy ran" in title) == is_trigger
+    assert ("after cron ran tidy" in title) == is_trigger
 
 
 @pytest.mark.parametrize(("second", "is_trigger"), [(10, True), (40, False)])

@@ -142,7 +142,7 @@ def test_a_panic_of_another_day_is_not(read):
             "sudo[9]:    alice : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl reboot",
             "alice ran systemctl reboot",
         ),
-        ("CRON[9]: (root) CMD (apt-get -y upgrade && /sbin/reboot)", "a cron job of root"),
+        ("CRON[9]: (root) CMD (apt-get -y upgrade && /sbin/reboot)", "cron ran apt-get -y upgrade && /sbin/reboot"),
         ("systemd-logind[43]: Power key pressed short.", "power key"),
         ("qemu-ga[9]: info: guest-shutdown called, mode: reboot", "hypervisor"),
         ("unattended-upgrade[9]: Found /var/run/reboot-required, rebooting", "after an upgrade"),

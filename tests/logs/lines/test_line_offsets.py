@@ -33,21 +33,3 @@ def test_lines_are_right_after_a_later_one_was_quoted(tmp_path):
 def test_a_log_that_was_emptied_since_it_was_read_gives_no_text(tmp_path):
     (tmp_path / "log").touch()
     assert Quotes({"log": tmp_path / "log"}, {"log": places()}).evidence(Source("log", 48)).text == ""
-
-
-def quotes_of(folder, lines):
-    (folder / "log").write_text("".join(f"{line}\n" for line in lines))
-    return Quotes({"log": folder / "log"}, {"log": LineOffsets(checkpoints=[(0, 0)], total=len(lines))})
-
-
-@pytest.mark.parametrize(("first", "last"), [(1, 101), (100, 200), (101, 300), (137, 350), (340, 350)])
-def test_a_stretch_has_its_lines_wherever_pages_begin(tmp_path, first, last):
-    stretch = quotes_of(tmp_path, range(1, 351)).line_range("log", first, last)
-    assert [(line.line, line.text) for line in stretch] == [(number, str(number)) for number in range(first, last + 1)]
-
-
-def test_lines_replace_routine_ones_only_while_they_are_near(tmp_path):
-    session = "Nov 23 02:00:00 node01 systemd-logind[1]: New session 7 of user root."
-    quotes = quotes_of(tmp_path, ["near", "far", "near", *[session] * 3, "failure", *[session] * 3, "far", "near"])
-    around = quotes.around(Source("log", 7), 3, 3, lambda line: line.text == "near")
-    assert [line.line for line in around] == [3, 7]

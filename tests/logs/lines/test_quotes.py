@@ -1,5 +1,4 @@
 import gzip
-import re
 from array import array
 
 import pytest
@@ -24,8 +23,8 @@ def test_a_line_is_found_whatever_the_size_of_the_blocks(quoting, monkeypatch, b
     assert quoting.evidence(Source("node01/log", line)).text == f"line {line}"
 
 
-def test_the_lines_around_come_with_their_numbers(quoting):
-    assert quoting.around(Source("node01/log", 2), before=5, after=1) == [
+def test_the_lines_of_a_range_come_with_their_numbers(quoting):
+    assert quoting.line_range("node01/log", 1, 3) == [
         Evidence("node01/log", number, f"line {number}") for number in (1, 2, 3)
     ]
 
@@ -42,16 +41,8 @@ def test_a_stretch_is_told_alike_from_whatever_place_is_known(tmp_path, monkeypa
     quoting, plain = Quotes({"log": tmp_path / "log"}, {"log": places}), Quotes({"log": tmp_path / "log"})
     for line in (1, 2, 3, 4, 17, 39, 41, 58, 60):
         for before, after in ((0, 0), (3, 3), (30, 2)):
-            assert quoting.around(Source("log", line), before, after) == plain.around(
-                Source("log", line), before, after
-            )
-
-
-def test_of_the_lines_around_those_that_match_are_told(quoting):
-    found = quoting.matching(Source("node01/log", 500), 30, re.compile("[05]0$"))
-    assert found == [Evidence("node01/log", 500, "line 500")]
-    assert [quoted.line for quoted in quoting.matching(Source("node01/log", 3), 9, re.compile("1"))] == [1, 10, 11, 12]
-    assert quoting.evidence(Source("node01/log", 11)).text == "line 11"
+            stretch = "log", max(line - before, 1), line + after
+            assert quoting.line_range(*stretch) == plain.line_range(*stretch)
 
 
 def test_a_line_that_is_not_there_is_an_empty_quote(quoting):
@@ -63,7 +54,7 @@ def ahead_of(quoting, wanted, file="node01/log"):
     """Return what is at hand of each stretch once all were read ahead."""
     quoting.read_ahead(file, wanted)
     assert all(quoting.is_cached(file, *stretch) for stretch in wanted)
-    return {(first, last): quoting.around(Source(file, first), 0, last - first) for first, last in wanted}
+    return {(first, last): quoting.line_range(file, first, last) for first, last in wanted}
 
 
 @pytest.mark.parametrize("block", [1, 64, 1 << 20])
@@ -83,7 +74,7 @@ def test_stretches_that_overlap_are_read_in_one_pass_in_any_order(quoting, monke
 
 def test_a_stretch_is_told_alike_alone_and_among_others(quoting, tmp_path):
     wanted = [(1, 3), (400, 404), (998, 1004)]
-    alone = {(first, last): quoting.around(Source("node01/log", first), 0, last - first) for first, last in wanted}
+    alone = {(first, last): quoting.line_range("node01/log", first, last) for first, last in wanted}
     assert ahead_of(Quotes({"node01/log": tmp_path / "log"}), wanted) == alone
 
 

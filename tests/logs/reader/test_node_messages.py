@@ -2,8 +2,8 @@
 
 import re
 
-from ha_report.logs.reader.jobs import scheduled_jobs
 from ha_report.logs.reader.node_messages import system_lines
+from ha_report.logs.reader.scheduled_jobs import scheduled_jobs
 from ha_report.troubles.model import TimeRange
 from tests.support.timed_logs import at, failed, line, logs, started
 

@@ -5,11 +5,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ha_report.times import utc
+from ha_report.wording.phrases import interval_text
 from reports.text.formatting import (
     clock_text,
     common_day,
     count_text,
-    interval_text,
     iso_time,
     list_text,
     operation_text,

@@ -25,7 +25,6 @@ from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import Confidence
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.named_things import Message
-from ha_report.logs.lines.quotes import is_routine
 from ha_report.logs.reader.log_text import few_repeats
 from ha_report.logs.reader.message import is_outside_cluster
 from ha_report.results.finding import Part
@@ -91,7 +90,7 @@ def journal_of(data: ClusterData, trouble: Trouble, node: str, period: TimeRange
     is_new = few_repeats(_MAX_REPEATS)
 
     def is_wanted(line: str) -> bool:
-        return bool(is_new(line)) and is_outside_cluster(line) and not is_routine(line)
+        return bool(is_new(line)) and is_outside_cluster(line)
 
     for message in evidence_on(data, trouble).logged(period, is_wanted, node):
         if message.program in CLUSTER_DAEMONS or message.resource:

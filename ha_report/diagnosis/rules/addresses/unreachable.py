@@ -14,7 +14,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY, POSSIBLE
 from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed, plural
+from ha_report.wording.phrases import duration_text, listed, plural
 
 _HOST_PREFIX_LENGTH = {4: 32, 6: 128}  # the prefix of an address that is routed to the node
 _USUAL_INTERVAL_S = 1.0  # of ping, if it is not known
@@ -52,11 +52,11 @@ def _ping_outage_finding(data: ClusterData, node: str | None, ping: Ping) -> Fin
         severity="notice",
         confidence=CAUSE_UNKNOWN,
         title=Phrase(
-            "Seen from {node}, {target}{of} did not answer for about {seconds} s: {pings} lost (icmp_seq {numbers})",
+            "Seen from {node}, {target}{of} did not answer for about {length}: {pings} lost (icmp_seq {numbers})",
             node=node or Phrase("outside"),
             target=ping.target,
             of=owner_suffix,
-            seconds=f"{_longest_loss(ping) * interval:g}",
+            length=duration_text(_longest_loss(ping) * interval),
             pings=plural(len(ping.lost_sequence), "ping"),
             numbers=lost,
         ),

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import Evidence, Source, base_name
+from ha_report.cluster.model.core import Evidence, base_name
 from ha_report.cluster.nodes.partitions import partitions
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.operations.found_running import found_running
@@ -26,9 +26,9 @@ from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import online_clause
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.adjacent import dumped_watchdog_timeout
 from ha_report.facts.model import Fact
 from ha_report.facts.of_nodes import absent_facts
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.absences import absence_at
 from ha_report.history.last_state import is_node_up
 from ha_report.history.later_recovery import end_of_set_up, is_during_set_up
@@ -41,13 +41,12 @@ from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 from ha_report.troubles.from_failures import trouble_of_daemon
 from ha_report.troubles.model import Trouble
+from ha_report.wording.phrases import duration_text
 
 _MAX_QUOTED = 4  # lines of each problem
 _FEWEST_REPORTS = 3  # of a problem that counts as repeated
 _MEMBERSHIP_DAEMONS = ("corosync", "pacemakerd", "heartbeat")  # a node is a member only while these run
 _SBD_LATENCY_SYMPTOM = "sbd-disk-late"
-_TIMEOUT = lazy_compile(r"^Timeout \(watchdog\) *: *(\d{1,6})\s*$")
-_MAX_SEARCHED_LINES = 400  # lines from the beginning of a file in which the output of sbd is looked for
 
 
 def _concerned_facts(data: ClusterData, finding: Finding) -> Iterator[Fact]:
@@ -192,11 +191,9 @@ def _watchdog_clause_and_line(data: ClusterData, problem: DaemonProblem) -> tupl
         return None
     waits = [match for event in problem.events if (match := problem.symptom.pattern.search(event.text))]
     longest = max((int(match["seconds"]) for match in waits), default=0)
-    for file in data.inputs:
-        if file.skipped is not None or problem.node not in (None, file.node or problem.node):
-            continue
-        for line in data.quotes.matching(Source(file.path, 1), _MAX_SEARCHED_LINES, _TIMEOUT):
-            timeout = int(_TIMEOUT.search(line.text)[1])  # type: ignore[index]  # the line matches
-            words = {"seconds": longest, "timeout": timeout}
-            return Phrase("{seconds} s; its watchdog resets the machine after {timeout} s", **words), line
-    return None
+    dumped = dumped_watchdog_timeout(data, problem.node)
+    if dumped is None:
+        return None
+    timeout_s, line = dumped
+    words = {"length": duration_text(longest), "timeout": timeout_s}
+    return Phrase("{length}; its watchdog resets the machine after {timeout} s", **words), line

@@ -10,7 +10,7 @@ from ha_report.cluster.changes.earlier_settings import parameters_at
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
-from ha_report.cluster.model.core import Event, OcfRc, Source
+from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.nodes.boots import has_booted_since
 from ha_report.cluster.nodes.fence_devices import (
     TEST_ONLY_AGENTS,
@@ -35,6 +35,7 @@ from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, cman_relay_steps
+from ha_report.evidence.adjacent import fence_agent_of_output
 from ha_report.facts.all_facts import facts_during, facts_of_node
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_daemons import corosync_stop_before
@@ -48,8 +49,6 @@ from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
 from ha_report.troubles.model import Trouble
 
-_COMMAND_SEARCH_LINES = 12  # lines above an agent's output to search for its command
-_AGENT = lazy_compile(r"\bfence_[a-z]\w+")
 _MESSAGE_PREFIX = lazy_compile(
     r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+"
 )
@@ -182,9 +181,7 @@ def _with_agent_name(data: ClusterData, statement: Event) -> Event:
     """Add the agent's name to terminal output, taken from the command a few lines above."""
     if statement.kind != "fence-agent-output" or agent_or_device_of(statement) is not None:
         return statement
-    above = data.quotes.around(Source(statement.file, statement.line), _COMMAND_SEARCH_LINES, 0)
-    agent_names = [match[0] for line in above if (match := _AGENT.search(line.text))]
-    return statement._replace(value=agent_names[-1]) if agent_names else statement
+    return statement._replace(value=fence_agent_of_output(data, statement) or statement.value)
 
 
 def _worked_later(data: ClusterData, statement: Event) -> bool:

@@ -46,6 +46,7 @@ from ha_report.diagnosis.findings.from_records import decided_finding, state_cau
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.lock_manager import lock_manager_findings
+from ha_report.evidence.adjacent import setting_of_resource
 from ha_report.facts.episodes import episodes, fact_of_fencing, fencing_wait_end_us, lasting_absence
 from ha_report.history.absences import Onset
 from ha_report.history.disabled_periods import DISABLED
@@ -65,7 +66,6 @@ from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
-_DEFINITION_LINES = 60  # lines to search for a resource's definition
 _MAX_DEVICES = 3  # devices named in one finding
 
 
@@ -318,11 +318,10 @@ def _unusable_if_disabled(data: ClusterData, name: str, node: str) -> UnusableDe
     if not is_disabled(data, name) and history_of(data).disabled_or_removed(name) != DISABLED:
         return None
     device = resource_of(data, name)
-    configured = data.quotes.around(device.source, 0, _DEFINITION_LINES) if device else []
+    configured = setting_of_resource(data, device.source, "target-role") if device else ()
     return UnusableDevice(
         Phrase("{resource} is disabled (target-role=Stopped)", resource=name),
-        tuple(line for line in configured if "target-role" in line.text)[:1]
-        or status_lines_with_marks(data, name, "disabled")[:1],
+        configured or status_lines_with_marks(data, name, "disabled")[:1],
         (
             Phrase("Enable the device, so that the cluster can fence {node}:", node=node),
             enable_fence_device(data, name),

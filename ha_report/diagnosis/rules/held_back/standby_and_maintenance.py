@@ -9,7 +9,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import Configuration
-from ha_report.cluster.model.core import Evidence, Source
+from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.nodes.unmonitored_services import DeadService, dead_services
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
@@ -18,6 +18,7 @@ from ha_report.diagnosis.findings.from_records import decided_finding, state_cau
 from ha_report.diagnosis.findings.state_clauses import maintenance_clause, not_started_clause, standby_clause
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
+from ha_report.evidence.adjacent import setting_in_file
 from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.lasting_facts import facts_at_end
 from ha_report.facts.model import FactKind
@@ -92,8 +93,7 @@ def _standby_attribute_line(data: ClusterData, node: str) -> tuple[Evidence, ...
     """Return the line of the configuration that puts the node in standby."""
     for file in reversed(data.facts):
         if isinstance(file.facts, Configuration) and file.facts.nodes.get(node, {}).get("standby") in TRUE:
-            lines = data.quotes.around(Source(file.file, 1), 0, 400)
-            return tuple(line for line in lines if "standby" in line.text)[:1]
+            return setting_in_file(data, file.file, "standby")
     return ()
 
 

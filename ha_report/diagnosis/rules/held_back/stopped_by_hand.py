@@ -17,6 +17,7 @@ from ha_report.cluster.model.core import RUNNING, Evidence, ResourceState, base_
 from ha_report.diagnosis.advice import manage, start, watch
 from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
+from ha_report.evidence.adjacent import setting_of_resource
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.pasted_text import pasted_text
@@ -82,9 +83,7 @@ def _unmanaged_setting(data: ClusterData, holder: str, evidence: tuple[Evidence,
 
 
 def _line_of_meta(data: ClusterData, resource: ConfiguredResource) -> tuple[Evidence, ...]:
-    lines = data.quotes.around(resource.source, 0, 60)
-    meta = next((line for line in lines if "target-role" in line.text or "is-managed" in line.text), None)
-    return (meta,) if meta else quotes(data, [resource.source])
+    return setting_of_resource(data, resource.source, "target-role", "is-managed") or quotes(data, [resource.source])
 
 
 def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:

@@ -85,12 +85,12 @@ def _logged_skew_findings(data: ClusterData) -> Iterator[Finding]:
             min(offsets) > CLOCKS_DIFFER_S * SECOND and min(differences.get((node, dc), [0])) <= 0
         )  # if both directions lag, the nodes are just slow
         if len(offsets) >= _MIN_SAMPLES and (median < -CLOCK_SKEW or is_ahead):
-            clocks = {"node": node, "dc": dc, "seconds": f"{abs(median) / SECOND:.0f}"}
+            clocks = {"node": node, "dc": dc, "length": duration_text(round(abs(median) / SECOND))}
             yield Finding(
                 severity="warning",
                 confidence=LIKELY,
                 title=Phrase(
-                    "The clock on {node} is {seconds} s {direction} the one on {dc}",
+                    "The clock on {node} is {length} {direction} the one on {dc}",
                     direction=Phrase("behind") if median < 0 else Phrase("ahead of"),
                     **clocks,
                 ),

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import START_OF_TIME, events_of, quotes
-from ha_report.cluster.model.core import Event, Evidence, Source
+from ha_report.cluster.model.core import Event, Evidence
 from ha_report.cluster.nodes.boots import has_booted_since
 from ha_report.cluster.operations.folded_failures import result_lines
 from ha_report.cluster.operations.model import Failure
@@ -20,6 +20,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, id
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.from_records import decided_finding, state_cause, with_decision
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.adjacent import kernel_trace
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_failures import failed_facts
@@ -35,7 +36,6 @@ from ha_report.wording.phrases import listed
 
 _CLUSTER_MODULES = ("ocfs2", "gfs", "dlm", "drbd")
 _MAX_NAMED = 5
-_TRACE_LINES = 70  # lines of a kernel trace to read
 _FUNCTION = lazy_compile(
     r"(?<!\? )(?<![\w.])(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+ \[(?P<module>\w+)\]"
 )
@@ -141,11 +141,7 @@ def _cause_sentences(signs: list[Event], frame: KernelStackFrame | None) -> Iter
 def _blocking_frame(data: ClusterData, signs: list[Event]) -> KernelStackFrame | None:
     """Return the first function of a module in the traces of blocked processes."""
     blocked = [event for event in signs if event.kind == "task-blocked"][:_MAX_NAMED]
-    return _first_module_frame(line for event in blocked for line in _trace(data, event))
-
-
-def _trace(data: ClusterData, event: Event) -> list[Evidence]:
-    return data.quotes.around(Source(event.file, event.line), 0, _TRACE_LINES)
+    return _first_module_frame(line for event in blocked for line in kernel_trace(data, event))
 
 
 def _first_module_frame(lines: Iterable[Evidence]) -> KernelStackFrame | None:
@@ -167,7 +163,7 @@ def kernel_bug(data: ClusterData) -> Iterator[Finding]:
 
 
 def _kernel_bug_finding(data: ClusterData, event: Event) -> Finding:
-    lines = _trace(data, event)
+    lines = kernel_trace(data, event)
     pointer = next((match for line in lines if (match := _INSTRUCTION_POINTER.search(line.text))), None)
     processes = [(line, match["name"]) for line in lines if (match := _PROCESS.search(line.text))][:1]
     frame = _first_module_frame(lines)

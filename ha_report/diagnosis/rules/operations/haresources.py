@@ -1,20 +1,19 @@
 """Failed resource scripts of Heartbeat without Pacemaker (haresources)."""
 
 from collections.abc import Iterator
-from itertools import takewhile
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import Source
 from ha_report.cluster.operations.haresources import FailedScript, failed_scripts, is_started_again
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.adjacent import script_output
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
-from ha_report.logs.lines.message_clarity import clarity, clearest_message
+from ha_report.logs.lines.message_clarity import clearest_message
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -24,7 +23,6 @@ from ha_report.troubles.model import TroubleKind
 _MAX_QUOTED = 4
 # Messages of `check_binary()` in ocf-shellfuncs, and of shells.
 _MISSING = lazy_compile(r"couldn't find command: (?P<agent>\S+)|(?P<shell>[\w./-]+): (?:command )?not found")
-_LOG_HEADER = lazy_compile(r"\d\d:\d\d:\d\d|\b(?:info|INFO|debug): ")
 _NO_SCRIPT = "Cannot locate resource script"
 _PACKAGES = {
     "fuser": "psmisc",
@@ -112,13 +110,6 @@ def _conclusion(data: ClusterData, failed: FailedScript, node: str) -> Cause:
     return _generic_cause(data, failed, node)
 
 
-def _script_output(data: ClusterData, failed: FailedScript) -> list[str]:
-    """Return what a script printed: ha-debug has it, without time and level, right above the result."""
-    above = data.quotes.around(Source(failed.first.file, failed.first.line), _MAX_QUOTED, -1)
-    lines = takewhile(lambda line: not _LOG_HEADER.search(line.text), reversed(above))
-    return [line.text.strip() for line in lines if clarity(line.text) or "usage" in line.text.lower()][::-1]
-
-
 def _non_lsb_stop_cause(data: ClusterData, failed: FailedScript, node: str) -> Cause:
     """Return the cause of a script that fails to stop an already stopped service, which LSB forbids."""
     offer = Cause(
@@ -176,7 +167,7 @@ def _missing_program_cause(resource: str, node: str, program: str) -> Cause:
 
 
 def _generic_cause(data: ClusterData, failed: FailedScript, node: str) -> Cause:
-    words = clearest_message([*(event.text for event in failed.complaints), *_script_output(data, failed)])
+    words = clearest_message([*(event.text for event in failed.complaints), *script_output(data, failed.first)])
     code = next((event.rc for event in failed.results if event.rc is not None), None)
     reason = words or Phrase("its script returned code {code}", code=code)
     if not words and code is None:

@@ -1,5 +1,6 @@
 """Services that end soon after their start: the cluster starts them again and again, or does not notice."""
 
+import math
 from bisect import bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Iterator
@@ -38,7 +39,7 @@ from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
-from ha_report.wording.phrases import listed
+from ha_report.wording.phrases import duration_text, listed
 
 _MIN_SHORT_RUNS = 2  # short runs on one node
 _MAX_QUOTED = 4  # starts or lines
@@ -141,9 +142,9 @@ def _finding(data: ClusterData, resource: str, runs: list[ShortRun]) -> Finding:
         basis=Basis.NONE,
         confidence=CAUSE_UNKNOWN,
         clause=Phrase(
-            "{resource} exits within {seconds} s of each start: {count} times on {nodes}",
+            "{resource} exits within {length} of each start: {count} times on {nodes}",
             resource=resource,
-            seconds=max(run.seconds for run in runs),
+            length=duration_text(max(run.seconds for run in runs), math.ceil),
             count=len(runs),
             nodes=nodes,
         ),

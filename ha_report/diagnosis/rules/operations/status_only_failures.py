@@ -3,12 +3,13 @@
 Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(8).
 """
 
+import math
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import failure_timeout_of
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.remote_nodes import failed_machine_of
 from ha_report.cluster.operations.agent_log import agent_line_message
 from ha_report.cluster.operations.folded_failures import failures
@@ -19,6 +20,7 @@ from ha_report.diagnosis.advice import CLEAN_UP, cleanup, diagnostic_steps, set_
 from ha_report.diagnosis.findings.concerned_facts import state_of_resources, unended_outages
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.adjacent import agent_lines_since
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_failures import failed_facts
@@ -28,9 +30,7 @@ from ha_report.logs.lines.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
-
-_LINES_SEARCHED_AFTER_START = 400
+from ha_report.wording.phrases import duration_text, listed
 
 
 @rule("start-pending", depth=Depth.STATE, concerns=unended_outages)
@@ -40,13 +40,11 @@ def start_pending(data: ClusterData) -> Iterator[Finding]:
         if length_us < DEFAULT_TIMEOUT:
             continue
         name, node = start.base_resource, start.node or start.writer
-        words = {"resource": name, "node": node, "seconds": length_us // SECOND}
-        after = data.quotes.around(Source(start.file, start.line), 0, _LINES_SEARCHED_AFTER_START)
-        lines = [line for line in after if f"({name})[" in line.text and agent_line_message(line)][-1:]
-        messages = [(line, agent_line_message(line)) for line in lines]
+        words = {"resource": name, "node": node, "length": duration_text(length_us / SECOND, math.floor)}
+        messages = [(line, agent_line_message(line)) for line in agent_lines_since(data, start)[-1:]]
         finding = Finding(
             confidence=CAUSE_UNKNOWN,
-            title=Phrase("{resource} is still starting on {node} after {seconds} s", **words),
+            title=Phrase("{resource} is still starting on {node} after {length}", **words),
             cause=Phrase(
                 "The start has no result yet. It may only be slow; the cluster waits until it ends or times out."
             ),

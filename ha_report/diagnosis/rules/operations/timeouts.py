@@ -33,6 +33,7 @@ from ha_report.diagnosis.causes.deciding_line import (
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
+from ha_report.evidence.adjacent import execution_times_ms
 from ha_report.evidence.gather import evidence_on_failure
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
@@ -42,7 +43,6 @@ from ha_report.troubles import from_failures
 from ha_report.troubles.model import Trouble
 
 _LOAD = lazy_compile(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
-_EXEC_TIME = lazy_compile(r"exec(?:-time)?=(\d{1,12})ms|execution time (\d{1,12})ms")
 _SHORTEST_ADVISED_S = 60
 
 
@@ -174,10 +174,7 @@ def _timeout_ms(data: ClusterData, failure: Failure, time_us: int | None) -> tup
 def _longest_s(data: ClusterData, failures: list[Failure], limit_ms: int | None) -> int:
     """Return the longest timeout or duration of the operation in seconds, so that the advised timeout is not shorter."""
     sources = [Source(*source) for failure in failures for run in failure.operations[:3] for source in run.sources[:4]]
-    # crm_mon of Pacemaker 1.1 has the duration on the next line.
-    texts = [line.text for line_source in sources for line in data.quotes.around(line_source, 0, 1)]
-    matches = [match for text in texts if (match := _EXEC_TIME.search(text))]
-    return max([limit_ms or 20_000, *(int(match[1] or match[2]) for match in matches)]) // 1000
+    return max([limit_ms or 20_000, *execution_times_ms(data, sources)]) // 1000
 
 
 def _interval_s(data: ClusterData, failure: Failure) -> int | None:
