@@ -82,7 +82,9 @@ def _course_of_outage(
     explained = [phase for phase in phases if phase is longest or _is_notable(phase, weights_us[phase.kind])]
     if outage.end is None:  # what matters is what it still waits for
         explained = [phase for phase in phases if phase.kind in _WAITS and phase.last.end_us == data.window_us[1]]
-    reasons = {phase.kind: tuple(_reasons(data, incident, outage, phase.longest)) for phase in explained}
+    reasons = {
+        phase.kind: tuple(_reasons(data, incident, outage, _stretch_to_explain(phase, outage))) for phase in explained
+    }
     return RecoveryCourse(
         service=outage.service,
         begin=outage.begin,
@@ -96,6 +98,13 @@ def _course_of_outage(
         ended_by=_ending(data, incident, outage, phases) if outage.end else None,
         is_unaided=PhaseKind.UNKNOWN not in weights_us and _ended_untouched(data, outage),
     )
+
+
+def _stretch_to_explain(phase: OutagePhase, outage: ServiceOutage) -> PhaseStretch:
+    """Return the longest part of a phase.  For a service that is still stranded, only the last moment counts."""
+    if outage.end is None and phase.kind is PhaseKind.NOWHERE_TO_RUN:
+        return phase.last._replace(begin_us=phase.last.end_us)
+    return phase.longest
 
 
 def _is_notable(phase: OutagePhase, weight_us: int) -> bool:

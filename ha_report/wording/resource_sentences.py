@@ -95,9 +95,9 @@ def how_often(count: int) -> Phrase:
 
 def with_count_and_time(what: Phrase, slots: Slots) -> Phrase:
     """Return what happened with its time, and how often if that was more than once."""
-    words = {"what": what, "often": how_often(slots.fact.occurrences), "when": slots.when, "last": slots.last}
     if slots.fact.occurrences == 1:
-        return Phrase("{what} {when|}", **words)
+        return Phrase("{what} {when|}", what=what, when=slots.when) if slots.when else what
+    words = {"what": what, "often": how_often(slots.fact.occurrences), "when": slots.when, "last": slots.last}
     if slots.when and slots.last and slots.when != slots.last:
         return Phrase("{what} {often}, first {when} and last {last}", **words)
     if slots.when and not slots.last:

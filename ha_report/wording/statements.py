@@ -152,8 +152,8 @@ def group_similar(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[F
     The groups are in the order of their first members.
     """
     originals = list(facts)
-    if len(originals) == 1:
-        return [originals]
+    if len(originals) <= 1:
+        return [originals] if originals else []
     positions = {fact.id: index for index, fact in enumerate(originals)}
     compared = (
         [fact._replace(begin=fact.end or Bounds(), how=None, others=()) for fact in originals] if by_end else originals

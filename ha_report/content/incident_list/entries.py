@@ -83,7 +83,7 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
     """Shorten an account to its fault, and the first setback that has a cause of its own."""
     fault = account.fault.finding
     later = (finding for link, finding in account.later_causes if link.role is not LinkRole.AFTERMATH)
-    setback = next(filter(_gives_reason, later), None)
+    setback = next((each for each in later if _gives_reason(each) and not (fault and each.title == fault.title)), None)
     title = fault.title if fault else opening_statement(account).text
     return _entry(data, incident, account, title)._replace(
         proof=tuple(line for finding in (fault, setback) if finding for line in finding.evidence),
@@ -114,6 +114,6 @@ def _response(data: ClusterData, account: IncidentAccount) -> str:
         words.append(Phrase("fenced {nodes}", nodes=listed(fenced)))
     elif unfenced:
         words.append(Phrase("could not fence {nodes}", nodes=listed(unfenced)))
-    if account.course.obstacles:
+    if account.was_stranded:
         words.append(Phrase("waited for a node"))
     return Phrase.joined([*words, *(link.brief for link in account.links if link.brief)], ", ")

@@ -133,10 +133,10 @@ def _outcome_statement(scope: PostmortemScope) -> Statement | None:
     main = scope.incident.main_outage if scope.incident else None
     if main is None or main.end is None or main.end.latest_us is None or not scope.course.phases:
         return None
-    if scope.course.obstacles:
+    if scope.account.was_stranded:
         return statement_of(Phrase("For a time, no server was allowed to take over"), main.facts)
     was_held_up = any(link.kind in (FactKind.FENCING_FAILED, FactKind.MAINTENANCE) for link in scope.account.links)
-    if was_held_up or not scope.course.is_unaided:
+    if was_held_up or scope.course.obstacles or not scope.course.is_unaided:
         return None
     return statement_of(Phrase("The cluster brought it up automatically"), main.facts)
 

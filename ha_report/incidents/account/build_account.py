@@ -99,7 +99,7 @@ def _is_told(consequence: AccountLink, fault: AccountLink, repairs: Sequence[Acc
     """Say whether a consequence is the fault itself, as an unexplained fencing is, or is what ended the outage."""
     first = consequence.statement.facts[0]
     if consequence.kind in (FactKind.FENCED, FactKind.FENCING_REQUESTED):
-        return first in fault.statement.facts
+        return set(consequence.statement.facts).issubset(fault.statement.facts)
     return any(first in link.statement.facts for link in repairs)
 
 
@@ -142,6 +142,8 @@ def _obstacle_links(
             continue
         fact = fact_with_id(data, statement.facts[0])
         link = link_of(LinkRole.OBSTACLE, time, statement, [fact])
+        if not holds and fact.kind not in OUTAGES and is_later(fact.begin.earliest_us, time.time_us):
+            link = link._replace(time=fact.begin)
         if not holds and fact.kind is FactKind.BANNED and is_later(fact.time_us, fault_us):
             failed_us = fact_with_id(data, fact.follows).time_us if fact.follows else None
             link = link._replace(time=at(last_of(fact.time_us, failed_us)))

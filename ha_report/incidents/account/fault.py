@@ -35,7 +35,10 @@ def onset_of(incident: Incident) -> list[Fact]:
         return []
     first, later = incident.troubles[0], islice(incident.troubles, 1, None)
     if is_fencing(first):  # its reason is in no file, so the fencing is the fault, whatever its result
-        return [first, *takewhile(lambda fact: _continues_fencing(first, fact), later)]
+        steps = [first, *takewhile(lambda fact: _continues_fencing(first, fact), later)]
+        absences = [fact for fact in steps if fact.kind is FactKind.ABSENT]
+        new_losses = [fact for fact in absences[1:] if fact.how in (Onset.ABRUPT.value, Onset.LOST.value)]
+        return steps[: steps.index(new_losses[0])] if new_losses else steps
     soon = takewhile(lambda fact: order_of(fact) <= order_of(first) + SETTLED, later)
     signs = [first, *(fact for fact in soon if _is_sign_of(first, fact))]
     loss = next((fact for fact in signs if fact.kind is FactKind.ABSENT), None)

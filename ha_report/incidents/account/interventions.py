@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, NODE_KINDS, TICKET
+from ha_report.cluster.changes.model import COMMAND, CONFIGURATION_KINDS, CONSTRAINT, FILE, NODE_KINDS, TICKET
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.core import Evidence, Source
@@ -84,10 +84,17 @@ def _causing_changes(data: ClusterData, incident: Incident, finding: Finding) ->
     causing = _changes_in(data, lines)
     if incident.troubles and incident.troubles[0].kind is FactKind.ABSENT:  # no setting makes a node vanish
         causing = [fact for fact in causing if fact.how not in CONFIGURATION_KINDS]
+    if incident.troubles and incident.troubles[0].detail == "monitor":  # nor does a standby make a service die
+        causing = [fact for fact in causing if fact.how not in CONFIGURATION_KINDS or _is_of_resource(fact)]
     if incident.troubles and _is_failed_action(first := incident.troubles[0]):
         orders = (fact for fact in _changes_in(data, changed) if fact.how in (*CONFIGURATION_KINDS, TICKET))
         causing += [fact for fact in orders if order_of(first) - order_of(fact) <= SETTLED][-1:]
     return sorted(dict.fromkeys(causing), key=order_of)
+
+
+def _is_of_resource(change: Fact) -> bool:
+    """Say whether a change is to a resource itself, rather than to where it may run."""
+    return change.resource is not None and change.how != CONSTRAINT
 
 
 def _changes_in(data: ClusterData, lines: Sequence[Evidence]) -> list[Fact]:

@@ -65,13 +65,20 @@ def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
 
 
 def _without_implied(facts: Collection[Fact]) -> Iterator[Fact]:
-    """Leave out the ban of what is blocked anyway, and the links to nodes that are gone."""
+    """Leave out what a wider fact covers: a ban, one of two runs, or a link to a node that is gone."""
     held = {(fact.resource, fact.node) for fact in facts if fact.kind is FactKind.HELD}
+    banned_everywhere = {fact.resource for fact in facts if fact.kind is FactKind.BANNED and fact.node is None}
+    doubled = {fact.resource for fact in facts if fact.kind is FactKind.RAN_TWICE}
     is_apart = any(fact.kind in (FactKind.ABSENT, FactKind.SPLIT) for fact in facts)
-    for fact in dict.fromkeys(facts):
-        is_blocked = fact.kind is FactKind.BANNED and (fact.resource, fact.node) in held
-        if not (is_blocked or (fact.kind is FactKind.LINK_DOWN and is_apart)):
-            yield fact
+
+    def is_implied(fact: Fact) -> bool:
+        if fact.kind is FactKind.BANNED:
+            return (fact.resource, fact.node) in held or (fact.node is not None and fact.resource in banned_everywhere)
+        if fact.kind is FactKind.RAN:
+            return fact.resource in doubled
+        return fact.kind is FactKind.LINK_DOWN and is_apart
+
+    return (fact for fact in dict.fromkeys(facts) if not is_implied(fact))
 
 
 def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
@@ -82,7 +89,8 @@ def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
     nodes = (
         node for node in resource_location(data, fact.resource).possibly if node and last[node].operation != "start"
     )
-    return fact._replace(others=tuple(nodes))
+    starting = {state.node for state in states_of(data, fact.resource) if state.role == "Starting"}
+    return fact._replace(others=tuple(node for node in nodes if node not in starting))
 
 
 def _final_state(data: ClusterData, incident: Incident, resource: str, outages: Collection[Fact]) -> Iterator[Fact]:

@@ -93,6 +93,14 @@ class IncidentAccount(NamedTuple):
         return next(each for each in self.explained_links if each.link.role is LinkRole.FAULT)
 
     @property
+    def was_stranded(self) -> bool:
+        """Whether the service had nowhere to run, other than during a stop that a trigger asked for."""
+        if not self.course.obstacles:
+            return False
+        asked = {fact for link in self.links if link.role is LinkRole.TRIGGER for fact in link.statement.facts}
+        return self.fault.link.is_outage or not all(asked.issuperset(each.facts) for each in self.course.obstacles)
+
+    @property
     def later_causes(self) -> list[tuple[AccountLink, Finding]]:
         """The other links that a finding explains."""
         return [(link, finding) for link, finding in self.explained_links if finding and link is not self.fault.link]

@@ -5,9 +5,11 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.grouping import grouped
-from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of
+from ha_report.cluster.time_tolerances import CLOCK_SKEW
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.commands import clearing_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, end_link, in_vain, link_of
@@ -190,13 +192,27 @@ def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
         ban
         for fact in uncleared
         for ban in facts_following(data, fact, FactKind.BANNED)
-        if ban.end and ban.end.latest_us
+        if ban.end and ban.end.latest_us and not _may_have_gone_with_resource(data, ban)
     ]
     for facts in group_similar(bans, by_end=True):
         if command := clearing_command(data, facts[0]):
             yield _clearing_link(command, fact_with_id(data, str(facts[0].follows)))
-        elif link := end_link(LinkRole.RESPONSE, facts):
+        elif not _ended_with_clean_up(data, facts[0]) and (link := end_link(LinkRole.RESPONSE, facts)):
             yield link._replace(label=Phrase("Ban lifted"))
+
+
+def _may_have_gone_with_resource(data: ClusterData, ban: Fact) -> bool:
+    """Say whether a resource was deleted without running again after its ban had ended."""
+    name = str(ban.resource)
+    if history_of(data).disabled_or_removed(name) != "removed":
+        return False
+    return all(order_of(run) < ban.span[1] for run in facts_of_resource(data, name, FactKind.RAN)[-1:])
+
+
+def _ended_with_clean_up(data: ClusterData, ban: Fact) -> bool:
+    """Say whether a clean-up of the resource coincides with the end of a ban.  Only one node may have logged it."""
+    clean_ups = facts_during(data, (ban.span[1] - CLOCK_SKEW, ban.span[1] + CLOCK_SKEW), FactKind.CLEANED_UP)
+    return any(fact.resource == ban.resource and fact.follows for fact in clean_ups)
 
 
 def _clearing_link(command: Fact, failure: Fact) -> AccountLink:

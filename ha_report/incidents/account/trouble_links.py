@@ -45,22 +45,22 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
     groups = grouped(_later_troubles(incident, onset), repeat_key)
     if onset:
         repeats = groups.pop(repeat_key(onset[0]), [])
-        yield explained_by(_fault_link(data, onset, repeats), fault)
+        yield explained_by(_fault_link(data, onset, repeats, fault), fault)
     else:
         yield explained_by(stop_link(incident, LinkRole.FAULT), fault)
     told = {cause_key(fault)} if fault else set()
-    roles = TroubleRoles(data, incident)
-    for facts in _with_similar_joined(list(groups.values())):
-        finding = owners.get(facts[0].id)
-        link = _trouble_link(data, roles.of(facts[0]), facts)
+    for link in _later_links(data, incident, list(groups.values())):
+        finding = owners.get(link.statement.facts[0])
         if finding is None or cause_key(finding) in told:
             yield ExplainedLink(link)
         else:
             told.add(cause_key(finding))
             yield explained_by(link._replace(holds=link.holds or bool(finding.claim.outages)), finding)
     for finding in telling:
+        if cause_key(finding) in told:
+            continue
         retells_fault = bool(onset) and onset[0].id in finding.claim.facts and can_explain(finding, onset[0])
-        if cause_key(finding) not in told and not retells_fault and (finding is telling[0] or finding.claim.outages):
+        if not retells_fault and (finding is telling[0] or finding.claim.outages):
             told.add(cause_key(finding))
             yield explained_by(_finding_link(incident, finding), finding)
 
@@ -103,14 +103,23 @@ def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]
             yield fact
 
 
+def _later_links(data: ClusterData, incident: Incident, groups: Sequence[list[Fact]]) -> list[AccountLink]:
+    if not groups:
+        return []
+    roles = TroubleRoles(data, incident)
+    return [_trouble_link(data, roles.of(facts[0]), facts) for facts in _with_similar_joined(groups)]
+
+
 def _with_similar_joined(groups: Sequence[list[Fact]]) -> list[list[Fact]]:
     """Join the single troubles that hit several resources or nodes at once."""
     similar = group_similar(group[0] for group in groups if len(group) == 1)
     return sorted([*similar, *(group for group in groups if len(group) > 1)], key=lambda group: order_of(group[0]))
 
 
-def _fault_link(data: ClusterData, onset: Sequence[Fact], repeats: Sequence[Fact]) -> AccountLink:
-    """Tell the first trouble, and the gravest other sign of it."""
+def _fault_link(
+    data: ClusterData, onset: Sequence[Fact], repeats: Sequence[Fact], finding: Finding | None
+) -> AccountLink:
+    """Tell the first trouble, a like one if the finding is about that, and the gravest other sign of it."""
     results = [fact for fact in onset if fact.kind in FENCING_RESULTS]
     first, *signs = group_similar(results if results and onset[0].how != "client" else onset)
     link = _trouble_link(data, LinkRole.FAULT, [first[0], *repeats] if repeats else first)
@@ -124,8 +133,10 @@ def _fault_link(data: ClusterData, onset: Sequence[Fact], repeats: Sequence[Fact
         nodes = sorted({str(fact.node) for fact in onset if fact.kind is FactKind.PING_LOST})
         if len(nodes) > 1:
             text = Phrase("{nodes} lost their connection to the ping target", nodes=listed(nodes))
-    if graver:
-        text = Phrase.joined([link.statement.sentence, describe_start(graver[-1], time_formatter(data)).text])
+    titled = finding.claim.facts[:1] if finding and first[0].kind in (FactKind.FAILED, FactKind.DAEMON_DIED) else ()
+    alike = [facts for facts in signs if facts[0].kind is first[0].kind and facts[0].id in titled]
+    for facts in alike + graver[-1:]:
+        text = Phrase.joined([Phrase("{sentence}.", sentence=text), describe_start(facts, time_formatter(data)).text])
     return link._replace(statement=link.statement._replace(text=text, facts=ids_of([*first, *onset, *repeats])))
 
 

@@ -2,6 +2,7 @@
 
 import math
 from collections import Counter
+from itertools import pairwise
 
 import pytest
 
@@ -12,12 +13,14 @@ from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import total_length
+from ha_report.times import microseconds
 from ha_report.wording.times import for_how_long
 from reports.postmortem.as_markdown import render
 from tests.support.all_cases import FOLDERS, OWN, each_case
 from tests.support.known_failures import listed_in
 
 SLACK_US = CLOCK_SKEW + ROUNDING
+SINGLE_EVENTS = (FactKind.FAILED, FactKind.FENCED, FactKind.MOVED, FactKind.PROMOTED, FactKind.SPLIT, FactKind.HUNG)
 EXCEPTIONS = listed_in("broken_laws.txt")
 
 
@@ -39,6 +42,24 @@ def order(case):
                 yield f"{effect.statement.text!r} lies before {cause.statement.text!r}"
         told = Counter((link.time, link.statement.text) for link in entry.account)
         yield from (f"{text!r} is told twice" for (_, text), count in told.items() if count > 1)
+
+
+def story(case):
+    """The story has the events of each account, and those of one instant in the same order."""
+    positions = {
+        (fact, microseconds(step.time)): position
+        for position, step in enumerate(case.report.story)
+        if step.time
+        for fact in step.facts
+    }
+    for entry in case.report.incidents:
+        events = [link for link in entry.account if link.kind in SINGLE_EVENTS and link.time.earliest_us]
+        told = [(link.time.time_us, positions.get((link.statement.facts[0], link.time.time_us))) for link in events]
+        for (time_us, position), (next_us, next_position) in pairwise(told):
+            if time_us == next_us and None not in (position, next_position) and next_position < position:
+                yield f"steps {next_position} and {position} are in another order than in the account"
+        in_story = {fact for fact, _ in positions}
+        yield from (f"{link.statement.text!r} is missing" for link in events if link.statement.facts[0] not in in_story)
 
 
 def view(case):
@@ -93,7 +114,7 @@ def unseen(case):
 
 @each_case(dict.fromkeys([*OWN, *FOLDERS]))
 def test_the_laws_hold(case):
-    laws = (order, view, figure, unseen) if case.data else ()
+    laws = (order, story, view, figure, unseen) if case.data else ()
     broken = {law.__name__: breaches for law in laws if (breaches := list(law(case)))}
     assert broken.keys() == {law.__name__ for law in laws if f"{law.__name__} {case.name}" in EXCEPTIONS}, broken
     if broken:

@@ -1,0 +1,78 @@
+"""Links that are easily told at the wrong time, in the wrong role or twice."""
+
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.course_model import PhaseKind
+from tests.support.all_cases import each_case
+
+
+def links(case, role=None):
+    return [link for entry in case.report.incidents for link in entry.account if role in (None, link.role)]
+
+
+def facts_by_id(case):
+    return {worded.fact.id: worded.fact for worded in case.report.facts}
+
+
+@each_case(
+    [
+        "field/machines/unit-sandbox",
+        "field/machines/unit-sandbox--collect",
+        "field/live/apache-port-taken-after-cleanup",
+    ]
+)
+def test_what_keeps_a_service_down_is_judged_at_the_end_of_the_files(case):
+    obstacles = [link for link in links(case, LinkRole.OBSTACLE) if link.holds and link.title is None]
+    assert obstacles
+    assert all(facts_by_id(case)[link.statement.facts[0]].lasts for link in obstacles)
+    assert not any("is offline" in link.statement.text for link in obstacles)
+
+
+@each_case(["field/recorded/10"])
+def test_an_obstacle_is_not_dated_before_it_arose(case):
+    [link] = (link for link in links(case, LinkRole.OBSTACLE) if link.kind is FactKind.CHANGED)
+    assert link.time == facts_by_id(case)[link.statement.facts[0]].begin
+
+
+@each_case(["field/recorded/10"])
+def test_a_crash_after_the_return_from_a_fencing_has_its_own_link(case):
+    fencing, *later = links(case)
+    assert (fencing.kind, fencing.title) == (FactKind.FENCED, None)
+    assert {"absent-2", "fenced-2"} <= {fact for link in later for fact in link.statement.facts}
+
+
+@each_case(["field/recorded/19"])
+def test_a_standby_does_not_trigger_a_failed_monitor(case):
+    first, *later = case.report.incidents[-1].account
+    assert (first.role, first.kind) == (LinkRole.FAULT, FactKind.FAILED)
+    assert any(link.role is LinkRole.OBSTACLE and "standby" in link.statement.text for link in later)
+
+
+@each_case(["field/machines/oom-kill", "field/machines/xfs-shutdown", "field/clusters/qnetd-blocked-then-node-lost"])
+def test_the_cluster_gets_no_credit_for_a_ban_that_a_person_ended(case):
+    assert any(fact.kind is FactKind.BANNED and fact.end for fact in facts_by_id(case).values())
+    assert FactKind.BANNED not in [link.kind for link in links(case, LinkRole.RESPONSE)]
+
+
+@each_case(["field/replicated/pgsql-agent-cannot-set-score"])
+def test_a_service_that_is_still_starting_is_not_stranded(case):
+    course = case.report.told_incident.course
+    assert PhaseKind.STARTING in dict(course.phases)
+    assert not course.obstacles
+
+
+@each_case(["field/timeouts/share-hangs"])
+def test_the_pause_of_a_requested_restart_is_no_wait_for_a_node(case):
+    assert case.report.told_incident.response == "moved it to node02"
+
+
+@each_case(["field/cts/twelve-tests"])
+def test_the_fault_tells_the_daemon_that_its_title_names(case):
+    [link] = (link for link in links(case, LinkRole.FAULT) if link.title and "pacemaker-based" in link.title)
+    assert "pacemaker-based" in link.statement.text
+
+
+@each_case(["field/live/firewall-one-way"])
+def test_running_twice_is_no_response(case):
+    assert FactKind.RAN_TWICE in [link.kind for link in links(case, LinkRole.AFTERMATH)]
+    assert not links(case, LinkRole.RESPONSE)
