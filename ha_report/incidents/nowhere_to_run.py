@@ -10,6 +10,7 @@ from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during
+from ha_report.facts.lasting_facts import facts_at_end
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.incidents.model import ServiceOutage
@@ -46,9 +47,10 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> l
     names = {name for part in _down_at(outage, time_us) for name in name_and_parent_names(data, str(part.resource))}
     kinds = FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.MAINTENANCE
     left, obstacles = set(known_nodes(data)), []
-    for fact in facts_during(data, (time_us, time_us), *kinds):
+    is_now = outage.end is None and time_us == data.window_us[1]
+    for fact in facts_at_end(data, *kinds) if is_now else facts_during(data, (time_us, time_us), *kinds):
         is_old_ban = fact.how == "constraint" and fact.time_us is None and not fact.lasts  # only its removal is logged
-        if (order_of(fact) > time_us and not is_old_ban) or (fact.resource and fact.resource not in names):
+        if (order_of(fact) > time_us and not (is_old_ban or is_now)) or (fact.resource and fact.resource not in names):
             continue
         if fact.kind is FactKind.NO_QUORUM:
             barred = set(fact.others)

@@ -16,8 +16,10 @@ from ha_report.incidents.model import total_length
 from ha_report.times import microseconds
 from ha_report.wording.times import for_how_long
 from reports.postmortem.as_markdown import render
-from tests.support.all_cases import FOLDERS, OWN, each_case
+from tests.support.all_cases import FOLDERS, OWN, Diagnosed, each_case
+from tests.support.cluster_data import data_of
 from tests.support.known_failures import listed_in
+from tests.support.paths import ROOT
 
 SLACK_US = CLOCK_SKEW + ROUNDING
 SINGLE_EVENTS = (FactKind.FAILED, FactKind.FENCED, FactKind.MOVED, FactKind.PROMOTED, FactKind.SPLIT, FactKind.HUNG)
@@ -112,10 +114,21 @@ def unseen(case):
                 yield f"{fact.resource} was unseen for {fact.length}, but down for {downtime}"
 
 
+LAWS = (order, story, view, figure, unseen)
+
+
 @each_case(dict.fromkeys([*OWN, *FOLDERS]))
 def test_the_laws_hold(case):
-    laws = (order, story, view, figure, unseen) if case.data else ()
+    laws = LAWS if case.data else ()
     broken = {law.__name__: breaches for law in laws if (breaches := list(law(case)))}
     assert broken.keys() == {law.__name__ for law in laws if f"{law.__name__} {case.name}" in EXCEPTIONS}, broken
     if broken:
         pytest.xfail("see tests/data/broken_laws.txt")
+
+
+@pytest.mark.sweeps
+@pytest.mark.parametrize("folder", sorted(ROOT.glob("tests/data/*/*/in")), ids=lambda path: "/".join(path.parts[-3:-1]))
+def test_the_laws_hold_on_the_bundles_from_the_lab(folder):
+    with data_of(folder) as data:
+        case = Diagnosed(folder, data)
+        assert not [breach for law in LAWS for breach in law(case)]

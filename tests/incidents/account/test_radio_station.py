@@ -43,10 +43,15 @@ def test_what_ended_an_outage_lies_after_its_last_failed_start():
     assert "/var/lib/playout is full" in section("spool-and-ban", "Cause")
 
 
-@pytest.mark.parametrize(("case", "incident"), [("spool-and-ban", 1), ("forgot-maintenance", 2)])
-def test_the_wait_before_an_operation_is_no_part_of_its_duration(case, incident):
-    [seconds] = re.findall(r"stop operation of \w+ took ([\d.]+) s", section(case, "Recovery", incident))
+def test_the_wait_before_an_operation_is_no_part_of_its_duration():
+    [seconds] = re.findall(r"stop operation of \w+ took ([\d.]+) s", section("forgot-maintenance", "Recovery", 2))
     assert float(seconds) == pytest.approx(3, abs=0.2)
+
+
+def test_a_quick_operation_does_not_explain_a_long_outage():
+    recovery = section("spool-and-ban", "Recovery", 1)
+    assert "spent stopping" in recovery
+    assert "stop operation" not in recovery
 
 
 def test_the_phases_of_a_repeated_failure_are_those_of_one_interruption():
