@@ -11,29 +11,27 @@ from ha_report.cluster.model.core import NodeState, Source
 from ha_report.cluster.nodes.node_differences import differences_of
 from ha_report.content.chosen_evidence import with_evidence
 from ha_report.content.configuration_table import settings_of
-from ha_report.content.context_lines import line_contexts
+from ha_report.content.context_lines import line_contexts, with_routine_marked
 from ha_report.content.event_importance import change_rows, event_table_of, quoted_rows
 from ha_report.content.incident_list.entries import incident_entries
-from ha_report.content.node_cards import node_cards
+from ha_report.content.node_cards import node_cards, stopped_resources
+from ha_report.content.open_cause import time_to_look_at
 from ha_report.content.proof_lines import proofs_of
 from ha_report.content.summary.build_summary import base_summary, group_failures
 from ha_report.content.summary.headline import older_failures
+from ha_report.content.summary.told_incident import untold_findings
 from ha_report.copies.replicated import replicated_resources
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
-from ha_report.incidents.story.build_story import fact_steps
-from ha_report.incidents.story.changes import with_change_steps
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.incidents.their_findings import findings_in
 from ha_report.logs.lines.line_map import in_original_lines
-from reports.content.excerpts import excerpt_of, story_step
 from reports.content.report_data import Excerpt, Placement, Report, StoryStep, Timeline
 from reports.incident_list.model import IncidentEntry
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
-    from datetime import datetime
 
     from ha_report.cluster.cluster_data import ClusterData
     from ha_report.cluster.model.core import Evidence
@@ -60,12 +58,13 @@ def build_report(
     With `chosen`, it has only the findings of that incident.
     """
     from ha_report.content.incident_list.outage_state import with_outage_states  # noqa: PLC0415 - for the page
-    from ha_report.content.incident_tabs import other_tabs, with_evidence_for_tabs  # noqa: PLC0415 - a terminal shows none
+    from ha_report.content.incident_tabs import other_tabs, tab_periods, with_evidence_for_tabs  # noqa: PLC0415 - a terminal shows none
     from ha_report.content.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
+    from ha_report.content.ticket_details import ticket_details  # noqa: PLC0415 - a terminal shows none
 
     shown = with_evidence_for_tabs(data, with_evidence(data, _shown_findings(data, findings, chosen)))
-    report = _base_report(data, shown, version, chosen, all_findings=findings)
-    report.incidents = with_outage_states(report, _entries(data, findings, report, chosen, latest=None))
+    report = _base_report(data, shown, version, chosen, all_findings=findings, latest=None)
+    report.incidents = with_outage_states(report, report.incidents)
     report.story = _story(data, report)
     report.timeline = _focused_timeline(data, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(data, report)
@@ -92,6 +91,9 @@ def build_report(
     report.differences = tuple(differences_of(data, shown))
     report.postmortem = postmortem_of(data, report)
     report.tabs = () if chosen else other_tabs(data, report)
+    report.tab_periods, report.linked_findings = tab_periods(report), _linked_findings(report)
+    report.ticket = ticket_details(data, report)
+    report.contexts = with_routine_marked(data, report)
     return in_original_lines(report, data.line_maps)
 
 
@@ -100,8 +102,7 @@ def build_for_terminal(
 ) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
     shown = with_evidence(data, _shown_findings(data, findings, chosen), most=_FINDINGS_IN_FULL_VIEW)
-    report = _base_report(data, shown, version, chosen, all_findings=findings)
-    report.incidents = _entries(data, findings, report, chosen, latest=_INCIDENTS_IN_FULL_VIEW)
+    report = _base_report(data, shown, version, chosen, all_findings=findings, latest=_INCIDENTS_IN_FULL_VIEW)
     report.story = _story(data, report)
     report.timeline = _focused_timeline(data, report, for_terminal=True)
     if not report.story:
@@ -114,9 +115,7 @@ def build_without_timeline(
 ) -> Report:
     """Return as much of the report as `show` prints by default."""
     shown = with_evidence(data, _shown_findings(data, findings, chosen), most=1)
-    report = _base_report(data, shown, version, chosen, all_findings=findings)
-    report.incidents = _entries(data, findings, report, chosen, latest=_INCIDENTS_BY_DEFAULT)
-    report.story = _story(data, report)
+    report = _base_report(data, shown, version, chosen, all_findings=findings, latest=_INCIDENTS_BY_DEFAULT)
     return in_original_lines(report, data.line_maps)
 
 
@@ -137,11 +136,6 @@ def _entries(
     return tuple(entry._replace(finding=positions.get(entry.number)) for entry in entries)
 
 
-def _story(data: ClusterData, report: Report) -> tuple[StoryStep, ...]:
-    steps = fact_steps(data, (entry.account for entry in report.incidents))
-    return tuple(map(story_step, with_change_steps(data, steps)))
-
-
 def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) -> Timeline | None:
     """Return the timeline, focused on the time of the leading finding."""
     leading = report.verdict.finding
@@ -159,12 +153,13 @@ def _base_report(
     chosen: Incident | None,
     *,
     all_findings: Sequence[Finding],
+    latest: int | None,
 ) -> Report:
-    """Return the part of the report that both the written files and the terminal need."""
+    """Return the part of the report that both the written files and the terminal need, with the `latest` incidents."""
     summary = base_summary(data, findings, version, chosen, all_findings)
     verdict, failure_groups = summary.verdict, group_failures(data.failed_operations)
     summary.proofs = proofs_of(data, findings, verdict)
-    return Report(
+    report = Report(
         **vars(summary),
         sources=tuple(data.sources),
         nodes=tuple(data.nodes),
@@ -173,7 +168,10 @@ def _base_report(
         failed_operations=tuple(data.failed_operations),
         failure_groups=failure_groups,
         cards=node_cards(data, failure_groups),
+        stopped_resources=stopped_resources(data),
         story=(),
+        also_found=(),
+        time_to_look_at=None,
         inputs=tuple(data.inputs),
         notes=(*data.notes, *notes_on_limits(data)),
         timeline=None,
@@ -182,6 +180,31 @@ def _base_report(
         contexts=line_contexts(data, _quoted_lines(summary)),
         excerpt=Excerpt((), (), 0, ()),
     )
+    report.incidents = _entries(data, all_findings, report, chosen, latest=latest)
+    report.also_found, report.time_to_look_at = _also_found(report), time_to_look_at(report)
+    return report
+
+
+def _also_found(report: Report) -> tuple[Finding, ...]:
+    """Return the pressing findings, except those that are listed as other incidents."""
+    listed = {id(report.findings[entry.finding]) for entry in report.other_incidents if entry.finding is not None}
+    unlisted = (each for each in report.pressing_findings if each.claim.outages or id(each) not in listed)
+    return untold_findings(unlisted, report.verdict, report.told_incident.account if report.told_incident else ())
+
+
+def _linked_findings(report: Report) -> tuple[Finding, ...]:
+    """Return the findings that the page lists below the headline; older failures have a line of their own."""
+    found = report.also_found
+    if report.verdict.finding is None:
+        found = tuple(finding for finding in report.findings_below if finding.severity == "error")
+    older = set(map(id, report.older_failures))
+    return tuple(finding for finding in found if id(finding) not in older)
+
+
+def _story(data: ClusterData, report: Report) -> tuple[StoryStep, ...]:
+    from ha_report.content.story_steps import ranked_story, story_of  # noqa: PLC0415 - the default view has none
+
+    return ranked_story(story_of(data, report.incidents), report.told_incident)
 
 
 def _quoted_lines(summary: Summary) -> list[Evidence]:
@@ -192,17 +215,9 @@ def _quoted_lines(summary: Summary) -> list[Evidence]:
 
 def _rows_and_excerpt(data: ClusterData, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
     """Return the extra event rows for changes and quoted lines, and the excerpt of all rows that is displayed."""
+    from ha_report.content.event_excerpt import eventful_periods, excerpt_of  # noqa: PLC0415 - most views have none
+
     events = event_table_of(data)
     rows = (*change_rows(changes_of(data)), *quoted_rows(_quoted_lines(report), report.contexts, events))
     proof = {Source(line.file, line.line) for line in report.proof(report.verdict.evidence).first}
-    return rows, excerpt_of(events.with_rows(rows), failure_times(report), proof)
-
-
-def failure_times(report: Report) -> list[datetime]:
-    """Return the known times of failures, of errors among the findings, and of what went wrong in the story."""
-    times = [
-        *(group.first.time for group in report.failure_groups),
-        *(entry.time for entry in report.findings if entry.severity == "error"),
-        *(step.time for step in report.story if step.severity == "error"),
-    ]
-    return [time for time in times if time is not None]
+    return rows, excerpt_of(events.with_rows(rows), eventful_periods(data, report.told), proof)

@@ -22,10 +22,12 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.vendor_traces import is_vendor_trace
+from ha_report.logs.lines.message_form import is_complaint
 from ha_report.logs.lines.quotes import CONTEXT_LINES
 from ha_report.logs.reader.merged_logs import log_reader
-from ha_report.times import instant
-from reports.content.report_data import ContextLine, LineContext
+from ha_report.logs.reader.routine import baseline
+from ha_report.times import instant, microseconds
+from reports.content.report_data import ContextLine, LineContext, Report
 
 MAX_LINES_OF_OTHER_NODE = 3
 LONGEST_NEIGHBOUR = 300  # characters; the diff of a CIB may have thousands
@@ -239,3 +241,25 @@ def _merged_log_context(
         line.context._replace(node=line.node) for line in merge(neighbours, others, key=attrgetter("time_us"))
     )
     return LineContext(instant(quoted.time_us), quoted.node, lines)
+
+
+def with_routine_marked(data: ClusterData, report: Report) -> dict[Evidence, LineContext]:
+    """Mark the cluster's routine messages around the proofs of the headlines.  A line that shows a fact is never routine."""
+    proof = {*report.verdict.evidence, *(line for tab in report.tabs for line in tab.verdict.evidence)}
+    cited = {line[:2] for line in proof}.union(source for fact, _ in report.facts for source in fact.sources)
+    contexts = dict(report.contexts)
+    for line, context in report.contexts.items():
+        if line not in proof or context.time is None or line.file not in log_reader(data).logs:
+            continue
+        entries = list(context.lines)
+        for index, entry in enumerate(entries):
+            if entry.line.file == line.file and entry.line[:2] not in cited:
+                entries[index] = entry._replace(is_routine=_is_routine(data, entry.line, microseconds(context.time)))
+        contexts[line] = context._replace(lines=tuple(entries))
+    return contexts
+
+
+def _is_routine(data: ClusterData, line: Evidence, time_us: int) -> bool:
+    """Ask the baseline, except for a complaint: old versions log an agent's errors at the level info."""
+    message = log_reader(data).message_of([line], time_us)
+    return message.is_from_cluster and not is_complaint(message.text) and baseline(data).is_routine(message)

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.core import ACTIVE_NODE_STATES, NodeState
+from ha_report.cluster.model.core import ACTIVE_NODE_STATES, NodeState, ResourceState, base_name
 from ha_report.cluster.time_order import latest_rows
 from ha_report.cluster.time_tolerances import ONE_GATHERING
 from ha_report.facts.lasting_facts import ongoing_facts_of_nodes
@@ -65,3 +65,10 @@ def last_status_files(data: ClusterData) -> frozenset[str]:
     statuses = [snapshot for snapshot in data.snapshots if snapshot.nodes and snapshot.format != "cib"]
     latest = latest_rows(statuses, ONE_GATHERING) or statuses
     return frozenset(snapshot.file for snapshot in latest)
+
+
+def stopped_resources(data: ClusterData) -> tuple[ResourceState, ...]:
+    """Return the resources that ran on no node at the snapshot; a clone counts once."""
+    running = {base_name(resource.id) for resource in data.resources if resource.runs}
+    by_name = {base_name(resource.id): resource for resource in data.resources}
+    return tuple(resource._replace(id=name) for name, resource in by_name.items() if name not in running)

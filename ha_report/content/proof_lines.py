@@ -18,18 +18,16 @@ MIN_FRAGMENT_LENGTH = 8  # characters of a part of a message that is marked by i
 # Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".
 _AFTER_HEADER = lazy_compile(r"(?:: +|\[ |\] +)(?=\S)")
 _MAX_HEADERS = 8
-_ATTRIBUTE = lazy_compile(r"""([\w-]+)=["']?([^\s"'<>]+)["']?""")
-_WORD = lazy_compile(r"[\w./-]*\w")
+_ATTRIBUTE = lazy_compile(r"""([\w-]+)=["']?[^\s"'<>]+["']?""")
 _SUBSYSTEM = lazy_compile(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
 _USAGE_TEXT = lazy_compile(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
 # Messages that say why nodes lost each other, or that they ran apart: they can be the deciding line at any position.
 _DECISIVE_MESSAGE = lazy_compile(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
 # What keeps resources stopped, as configurations and statuses write it.
 _BLOCKING_SETTING = lazy_compile(
-    r"""(?:standby|maintenance|maintenance-mode)(?:" value)?="?(?:on|true)\b"?|target-role(?:" value)?="?Stopped"?"""
-    r"""|is-managed(?:" value)?="?false"?|score="-INFINITY"|-inf(?:inity)?:|(?i:without quorum)"""
+    r"""(?:standby|maintenance|maintenance-mode|stop-all-resources)(?:" value)?="?(?:on|true)\b"?|target[-_]role(?:" value)?="?Stopped"?"""
+    r"""|(?:is-managed|symmetric-cluster)(?:" value)?="?false"?|score="-INFINITY"|-inf(?:inity)?:|(?i:without quorum)"""
 )
-_IDENTIFYING_ATTRIBUTES = ("id", "name", "rsc", "node", "uname")  # attributes that only say what a line is about
 
 
 def proofs_of(data: ClusterData, findings: Sequence[Finding], verdict: Verdict) -> dict[tuple[Evidence, ...], Proof]:
@@ -133,13 +131,10 @@ def _exit_reason_candidates(
 
 
 def _setting_candidates(finding: Finding, events: Mapping[Source, Event]) -> Iterator[tuple[Evidence, str]]:
-    """Yield the lines of configurations and statuses with the setting that keeps a resource stopped, or that the title names."""
+    """Yield the lines with the setting that keeps a resource stopped, or that the claim names.  An nvpair has only one."""
     if finding.claim.topic is Topic.HELD_BACK:
         yield from ((line, match[0]) for line in finding.evidence if (match := _BLOCKING_SETTING.search(line.text)))
-    title_words = set(_WORD.findall(finding.title)) - {finding.resource, finding.node}
     for line in finding.evidence[:1]:
-        if Source(line.file, line.line) not in events:
-            pairs = _ATTRIBUTE.finditer(line.text)
-            yield from (
-                (line, pair[0]) for pair in pairs if pair[1] not in _IDENTIFYING_ATTRIBUTES and pair[2] in title_words
-            )
+        name = "value" if "nvpair" in line.text else finding.claim.setting
+        if name and Source(line.file, line.line) not in events:
+            yield from ((line, pair[0]) for pair in _ATTRIBUTE.finditer(line.text) if pair[1] == name)

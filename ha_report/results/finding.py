@@ -92,6 +92,7 @@ class Claim(NamedTuple):
         None  # the fact, or else the reports, of the trouble whose evidence it shows
     )
     incidents: tuple[int, ...] = ()  # the incidents that it is about, as numbered without a window
+    setting: str | None = None  # the name of the option or parameter that it objects to
 
     @property
     def is_about_future(self) -> bool:

@@ -53,6 +53,10 @@ class EventTable(NamedTuple):
         lines, files = {source.line for source in sources if source}, self.file
         return [number for number, line in enumerate(self.line) if line in lines and (files[number], line) in sources]
 
+    def most_severe_row(self, numbers: Iterable[int]) -> int:
+        """Return the number of the first row with the highest weight among `numbers`."""
+        return max(sorted(numbers), key=self.weight.__getitem__)
+
     def with_rows(self, rows: Iterable[EventRow]) -> "EventTable":
         """Return the table with more rows at its end."""
         flat = [(row.time and microseconds(row.time), *row[1:7], *row.source, row.weight) for row in rows]

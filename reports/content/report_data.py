@@ -4,7 +4,7 @@ Times are aware datetimes in UTC; unknown is None.
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timezone
 from functools import cached_property
 from typing import NamedTuple
@@ -18,10 +18,9 @@ from ha_report.cluster.model.core import (
     NodeState,
     ResourceState,
     Source,
-    base_name,
 )
 from ha_report.cluster.nodes.node_differences import NodeDifference
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact
 from ha_report.results.downtime_row import DowntimeRow
 from ha_report.results.finding import Finding, Topic
 from ha_report.results.placement_answers import ClusterAnswers
@@ -32,6 +31,8 @@ from reports.content.node_cards import NodeCard
 from reports.content.replication_data import CopyPeriod, GapEntry
 from reports.incident_list.model import IncidentEntry
 from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
+
+PARENT_KINDS = ("group", "clone", "master", "bundle")  # of the rows of the configuration that list members
 
 
 class MergedEvent(NamedTuple):
@@ -52,6 +53,10 @@ class StoryStep(NamedTuple):
     sentence: str
     source: Source | None  # a line that reports it
     facts: tuple[str, ...] = ()  # ids of the facts that it states
+    incidents: tuple[int, ...] = ()  # the numbers of those that it belongs to
+    rank: int = 0  # a shortened story keeps the lowest
+    is_essential: bool = False  # the account of the told incident states it
+    is_routine: bool = False  # the page leaves it out
 
 
 class Excerpt(NamedTuple):
@@ -69,6 +74,7 @@ class ContextLine(NamedTuple):
     line: Evidence
     quoted: bool
     node: str | None = None  # the node that logged it; None: the file is not a log
+    is_routine: bool = False  # a healthy cluster logs the like; marked only around the proof of a headline
 
 
 class LineContext(NamedTuple):
@@ -150,6 +156,9 @@ class Lane(NamedTuple):
     members: tuple["Lane", ...] = ()  # lanes that are folded into this one
     note: str | None = None  # the agent of a resource
     instance_of: str | None = None  # the cloned resource, if the lane has the name of a node that ran it
+    departures: tuple[
+        tuple[datetime, tuple[str, ...]], ...
+    ] = ()  # when a node left, and the lanes that this interrupted
 
 
 class Density(NamedTuple):
@@ -194,6 +203,16 @@ class Postmortem(NamedTuple):
     sections: tuple[tuple[str, tuple[PostmortemBlock, ...]], ...]  # each with its heading
 
 
+class TicketDetails(NamedTuple):
+    """What a ticket adds for a reader without the bundle."""
+
+    agents: tuple[tuple[str, str], ...] = ()  # each resource or fence device that failed, with its agent
+    changes: tuple[Change, ...] = ()
+    change_count: int = 0  # including those that are not listed
+    settings: tuple[ConfigurationRow, ...] = ()  # the most relevant first
+    attachment_request: str | None = None  # which files would reveal the cause
+
+
 class IncidentTab(NamedTuple):
     """What the page shows of an incident besides the one that the report tells."""
 
@@ -202,6 +221,10 @@ class IncidentTab(NamedTuple):
     findings: tuple[Finding, ...]
     state_lines: tuple[StateLine, ...]
     postmortem: Postmortem
+    story: tuple[StoryStep, ...]
+    linked_findings: tuple[Finding, ...]  # listed below its headline
+    also_found: tuple[Finding, ...] = ()
+    ticket: TicketDetails = TicketDetails()
 
 
 @dataclass(kw_only=True, eq=False, repr=False)
@@ -215,7 +238,10 @@ class Report(Summary):
     failed_operations: tuple[FailedOperation, ...]
     failure_groups: tuple[FailureGroup, ...]
     cards: tuple[NodeCard, ...]
-    story: tuple[StoryStep, ...]
+    stopped_resources: tuple[ResourceState, ...]  # that ran on no node at the snapshot
+    story: tuple[StoryStep, ...]  # empty for the default view of a terminal
+    also_found: tuple[Finding, ...]  # the pressing findings that nothing else on the first screen tells
+    time_to_look_at: datetime | None  # in the logs, if the cause is open to doubt
     inputs: tuple[InputFile, ...]
     notes: tuple[str, ...]
     timeline: Timeline | None  # None: no event has a time
@@ -240,6 +266,28 @@ class Report(Summary):
     incidents: tuple[IncidentEntry, ...] = ()  # for a terminal, only the latest and the one that is told
     incident_count: int = 0
     tabs: tuple[IncidentTab, ...] = ()
+    # What the page selects with each tab, by the number of its incident.
+    tab_periods: Mapping[int | None, tuple[datetime | None, datetime | None]] = field(default_factory=dict)
+    linked_findings: tuple[Finding, ...] = ()  # that the page lists below the headline
+    ticket: TicketDetails = TicketDetails()  # noqa: RUF009 - a tuple
+
+    def on_tab(self, tab: IncidentTab) -> "Report":
+        """Return the report with the contents of a tab, and without the parts that cover the whole period."""
+        return replace(
+            self,
+            verdict=tab.verdict,
+            findings=tab.findings,
+            also_found=tab.also_found,
+            state_lines=tab.state_lines,
+            told=tab.entry.number,
+            incidents=(tab.entry,),
+            story=tab.story,
+            ticket=tab.ticket,
+            timeline=None,
+            failure_groups=(),
+            differences=(),
+            tabs=(),
+        )
 
     @property
     def told_incident(self) -> IncidentEntry | None:
@@ -251,17 +299,6 @@ class Report(Summary):
         """The other incidents that are over, if there are several.  The state and the findings tell those that last."""
         others = (entry for entry in self.incidents if entry.number != self.told and entry.end_us)
         return tuple(others) if self.incident_count > 1 else ()
-
-    @property
-    def also_found(self) -> tuple[Finding, ...]:
-        """The pressing findings, except those that are listed as other incidents."""
-        listed = {id(self.findings[entry.finding]) for entry in self.other_incidents if entry.finding is not None}
-        links = self.told_incident.account if self.told_incident else ()
-        told = {link.title for link in links if link.kind is FactKind.FENCING_NOTIFIED}  # the link says it all
-        pressing = (
-            each for each in self.pressing_findings if each is not self.verdict.fault and each.title not in told
-        )
-        return tuple(each for each in pressing if each.claim.outages or id(each) not in listed)
 
     @property
     def headlines(self) -> tuple[Finding, ...]:
@@ -292,13 +329,6 @@ class Report(Summary):
         """The findings on known bugs of which the files show no sign."""
         bugs = (finding for finding in self.other_findings if finding.claim.topic is Topic.KNOWN_BUG)
         return tuple(finding for finding in bugs if finding.severity == "notice")
-
-    @property
-    def stopped_resources(self) -> tuple[ResourceState, ...]:
-        """The resources that ran on no node at the snapshot; a clone counts once."""
-        running = {base_name(resource.id) for resource in self.resources if resource.runs}
-        by_name = {base_name(resource.id): resource for resource in self.resources}
-        return tuple(resource._replace(id=name) for name, resource in by_name.items() if name not in running)
 
     @property
     def snapshot_known(self) -> bool:

@@ -13,7 +13,6 @@ from typing import Any, NamedTuple
 from markupsafe import Markup
 
 from ha_report.cluster.model.core import Source
-from reports.content.duplicate_events import most_severe_row
 from reports.content.report_data import Report
 from reports.exports.report_json import as_json, encoded_fields, finding_entry
 from reports.html.findable_findings import findable_findings
@@ -72,7 +71,7 @@ def event_columns(report: Report) -> dict[str, Any]:
     representatives = {number: group[0] for group in copies for number in group[1:]}
     quoted = {Source(line.file, line.line): line.text for evidence in report.proofs for line in evidence}
     severities = [*map(SEVERITIES.index, events.severity)]
-    highest_severity = {group[0]: severities[most_severe_row(events, group)] for group in copies}
+    highest_severity = {group[0]: severities[events.most_severe_row(group)] for group in copies}
     quoted_numbers = sorted(
         events.numbers_at(quoted), key=representatives.__contains__
     )  # of two quoted duplicates, the hidden one wins

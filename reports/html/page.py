@@ -20,6 +20,7 @@ from ha_report.times import local
 from reports.content.differences_table import differences_table
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import Report
+from reports.content.story_parts import shortened_story
 from reports.findings.evidence_parts import parts_beside_proof
 from reports.findings.labelled_parts import certainty_label, further_reading, short_title
 from reports.findings.remedy_steps import group_under_headings, has_shell_alternatives, numbered_steps, remedy_steps
@@ -27,9 +28,8 @@ from reports.html.account_picture import has_only_circumstances, parts_beside_pi
 from reports.html.embedded_data import data_block, report_blocks
 from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
-from reports.html.incident_strip import shown_period, strip_marks, ticket_of
+from reports.html.incident_strip import strip_marks
 from reports.html.markup import event_table_rows, highlight_words, number_html, path_printer, time_element
-from reports.html.page_story import incidents_of_steps, story_parts
 from reports.html.placement_table import PlacementTable
 from reports.incident_list.entry_texts import downtime_text, services_text
 from reports.markdown import ticket
@@ -61,6 +61,7 @@ SCRIPTS = (
     "files_compare.js", "files.js", "files_search.js", "citations.js", "incidents.js", "time_zone.js", "picture.js", "print.js",
 )  # fmt: skip
 NODE_COLOURS = 8  # in the style sheet; the ninth node has the first colour again
+LONGEST_STORY = 14  # steps that are shown without unfolding, unless the account has more
 MAX_ROWS = 1_000  # of a plain table
 MAX_FINDINGS = 60  # with a card of their own
 MAX_UNFOLDED_EVENTS = 12  # events: a table as short as this needs no folding
@@ -103,15 +104,13 @@ def render(
         report=report,
         shell_switch=shell_switch_section(report),
         dated=common_day(report.window) is None,
-        story=story_parts(report),
-        incidents_of_step=incidents_of_steps(report),
+        story=shortened_story([step for step in report.story if not step.is_routine], LONGEST_STORY),
         blocks=blocks,
         logs=logs,
         markdown=as_markdown,
         postmortem_markdown=partial(text_of, say=language_of(language)),
-        ticket_of=partial(ticket_of, report, language),
+        ticket_of=lambda tab: ticket.render(report.on_tab(tab), language),
         strip=strip_marks(report) if report.tabs else [],
-        shown_period=partial(shown_period, report),
         picture_of=partial(picture_of, report),
         parts_beside_picture=partial(parts_beside_picture, report),
         has_only_circumstances=has_only_circumstances,

@@ -3,9 +3,9 @@
 from datetime import date
 
 from ha_report.translation import Phrase
-from reports.content.excerpts import shortened_story
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import Report, StoryStep
+from reports.content.story_parts import shortened_story
 from reports.findings.labelled_parts import row_title
 from reports.markdown.escaping import MarkdownSection, code, code_in_cell, escaped, table_section
 from reports.markdown.finding import finding_lines, prose

@@ -134,7 +134,7 @@ def cause_and_remedy_blocks(report: Report, say: Language, printed: set[str]) ->
         yield [*links, ""]
     for label, text in notable_recovery_rows(report.told_incident):
         yield [f"**{prose(label, say)}:** {prose(text, say)}", ""]
-    if request := evidence.attachment_request(report):
+    if request := report.ticket.attachment_request:
         yield [prose(request, say), ""]
     if remedy_finding := verdict.finding or verdict.reminder:
         yield from remedy_blocks(remedy_finding, report.node_names, say, printed)

@@ -109,7 +109,7 @@ class Summary:
     proofs: Mapping[tuple[Evidence, ...], Proof]  # by the lines of a finding or verdict
     told: int | None  # the number of the incident that the verdict is about
     risk_lines: tuple[StateLine, ...] = ()  # what still runs, and what protection is gone
-    other_causes: tuple[Finding, ...] = ()  # of outages that the verdict does not explain
+    pressing_findings: tuple[Finding, ...] = ()  # the other findings for the first screen
     running_by_resource: tuple[tuple[str, bool], ...] = ()  # each resource whose state is known, and whether it runs
 
     def proof(self, evidence: tuple[Evidence, ...]) -> Proof:
@@ -120,16 +120,6 @@ class Summary:
     def other_findings(self) -> tuple[Finding, ...]:
         """The findings without the one that is the verdict."""
         return tuple(finding for finding in self.findings if finding is not self.verdict.finding)
-
-    @property
-    def pressing_findings(self) -> tuple[Finding, ...]:
-        """The other findings for the first screen: ongoing errors, or all except advice if no finding leads."""
-        if self.verdict.finding is None and not self.verdict.is_healthy:
-            return tuple(finding for finding in self.findings if not finding.claim.is_about_future)
-        errors = (
-            finding for finding in self.other_findings if finding.severity == "error" and finding.claim.over_us is None
-        )
-        return (*self.other_causes, *(finding for finding in errors if finding not in self.other_causes))
 
     @cached_property
     def in_local_time(self) -> "Self":

@@ -2,12 +2,10 @@
 
 import shlex
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import datetime
 from typing import TYPE_CHECKING
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.results.finding import Aspect, Finding
-from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts
@@ -149,32 +147,13 @@ def _part_lines(group: LabelledParts, margin: str, terminal: Terminal) -> Iterat
 
 def lines_command(report: "Report", arguments: Sequence[str], terminal: Terminal) -> Iterator[str]:
     """Yield the command that prints the logs around a trouble whose cause is not confirmed."""
-    if not arguments or (time := _time_to_look_at(report)) is None:
+    if not arguments or (time := report.time_to_look_at) is None:
         return
     moment = time.isoformat(timespec="seconds").replace("+00:00", "Z")
     command = shlex.join(("ha-report", "lines", *arguments, "--unusual", "--around", moment))
     if command.isprintable():
         yield from terminal.wrapped(Phrase("For the logs of all nodes at that moment:"), style="soft")
         yield f"$ {command}"
-
-
-def _time_to_look_at(report: "Report") -> datetime | None:
-    """Return the time of the leading finding, if its cause is open to doubt and a log covers it."""
-    finding = report.verdict.finding
-    if finding is None or finding.is_cause_settled:
-        return None
-    if finding.observed:
-        return finding.observed.time if finding.observed.has_logs else None
-    if finding.time is None or (finding.basis.names_cause and finding.confidence == "certain"):
-        return None
-    for log in (entry for entry in report.inputs if entry.is_log):
-        if (
-            log.first_time_us
-            and log.last_time_us
-            and log.first_time_us <= microseconds(finding.time) <= log.last_time_us
-        ):
-            return finding.time
-    return None
 
 
 def quotation(words: str) -> str:

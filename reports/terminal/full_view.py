@@ -5,9 +5,9 @@ from collections.abc import Iterator
 
 from ha_report.cluster.model.core import InputFile
 from ha_report.translation import Phrase
-from reports.content.excerpts import shortened_story
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import MergedEvent, Report
+from reports.content.story_parts import shortened_story
 from reports.incident_list.account_rows import screen_rows
 from reports.incident_list.entry_texts import all_recovery_rows
 from reports.summary.summary_data import FailureGroup

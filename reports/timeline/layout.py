@@ -11,7 +11,7 @@ from ha_report.wording.phrases import duration_text
 from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.text.control_characters import one_line
 from reports.text.formatting import clock_text
-from reports.timeline.affected_lanes import number_of_resources, with_members
+from reports.timeline.lane_members import number_of_resources, with_members
 
 # Of several marks at the same place, the one with the highest number is shown.
 MARK_PRIORITY = {

@@ -7,19 +7,18 @@ timeline_words.html.j2.
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from functools import cached_property
 from typing import NamedTuple
 
 from markupsafe import Markup, escape
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.cluster.time_tolerances import STANDBY_STOPS
 from ha_report.times import instant
 from ha_report.wording.times import for_how_long, since_phrase
 from reports.content.report_data import Bar, Lane, Mark
 from reports.text.formatting import clock_text
-from reports.timeline.affected_lanes import with_members
+from reports.timeline.lane_members import with_members
 from reports.timeline.layout import (
     TOP_MARGIN,
     WITH_NODE_LETTER,
@@ -41,9 +40,6 @@ _HATCHED_EDGE = 4  # pixels
 _STATES_WITHOUT_TEXT = ("silent", "busy")
 _SECTION_GAP = 11  # pixels between the lanes of nodes and of resources, in timeline_lanes.css
 _SELECTOR_WORDS = ("how",)  # words of a mark that choose its sentence and do not appear in it
-_DEPARTED_STATES = frozenset(
-    {"lost", "fenced", "cut-off", "standby"}
-)  # states in which a node stops running its resources
 
 
 class Connection(NamedTuple):
@@ -59,8 +55,8 @@ def connections(nodes: Sequence[Lane], resources: Sequence[Lane]) -> dict[int, l
     """Return the segments of the lines from departed nodes to the resources that they ran, by `id` of the lane."""
     parts: dict[int, list[Connection]] = defaultdict(list)
     for number, node in enumerate(nodes):
-        for time in _departures(node):
-            affected = [_stopped_after_departure(lane, node.name, time) for lane in resources]
+        for time, names in node.departures:
+            affected = [lane.name in names for lane in resources]
             if not any(affected):
                 continue
             last = max(index for index, is_affected in enumerate(affected) if is_affected)
@@ -73,26 +69,6 @@ def connections(nodes: Sequence[Lane], resources: Sequence[Lane]) -> dict[int, l
                 for member in with_members(lane.members):
                     parts[id(member)].append(Connection(time, continues=True))
     return parts
-
-
-def _departures(node: Lane) -> Iterator[datetime]:
-    """Yield the times at which a node left; a state that follows directly, such as "fenced", is the same departure."""
-    previous_state = None
-    for bar in node.bars:
-        if bar.state in _DEPARTED_STATES and previous_state not in _DEPARTED_STATES:
-            yield bar.begin
-        if bar.state != "silent":
-            previous_state = bar.state
-
-
-def _stopped_after_departure(lane: Lane, node: str, time: datetime) -> bool:
-    """Return whether a lane's resource ran on `node` at `time` and changed state shortly afterwards."""
-    ran = [
-        bar
-        for bar in lane.bars
-        if bar.node == node and bar.begin < time <= bar.end <= time + timedelta(microseconds=STANDBY_STOPS)
-    ]
-    return any(after.begin >= bar.end for bar in ran for after in lane.bars if after is not bar)
 
 
 @dataclass(eq=False, repr=False)

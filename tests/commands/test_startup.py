@@ -146,7 +146,7 @@ def test_a_report_on_a_log_loads_no_scheduler_and_no_reader_of_documents(tmp_pat
             [
                 "ha_report.content.event_importance",
                 "reports.content.event_table",
-                "reports.content.excerpts",
+                "ha_report.content.event_excerpt",
                 "reports.content.report_data",
                 "reports.timeline",
             ],

@@ -3,6 +3,7 @@
 import pytest
 
 from ha_report.content.summary.build_summary import build_summary
+from ha_report.content.summary.remaining_risks import other_causes
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.reading import read_cluster_data
@@ -118,7 +119,9 @@ def test_two_outages_have_two_causes_beside_what_still_runs(report):
     summary, _ = report(
         cib(APP + primitive("db") + primitive("mail"), below("ready") + NEEDS_TICKET.replace("app", "db"), states)
     )
-    assert {finding.resource for finding in (summary.verdict.finding, *summary.other_causes)} == {"app", "db"}
+    assert {
+        finding.resource for finding in (summary.verdict.finding, *other_causes(summary.findings, summary.verdict))
+    } == {"app", "db"}
     assert [part.full_text for part in summary.risk_lines] == ["Still running: mail"]
 
 

@@ -3,7 +3,7 @@
 from ha_report.content.postmortem.build_postmortem import UNKNOWN_IMPACT, UNKNOWN_REPAIR
 from ha_report.content.summary.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
 from ha_report.results.finding import Aspect
-from reports.timeline.affected_lanes import with_members
+from reports.timeline.lane_members import with_members
 
 NO_FACTS = ("decided", "transition", "stopped")  # marks that repeat a line of the scheduler
 

@@ -180,3 +180,12 @@ def test_the_diagnosis_singles_out_no_rule_by_its_name():
     comparison = re.compile(r"""(?:\.rule|\brule\.id)(?: [!=]= | (?:not )?in |\.startswith\()[({]?["_A-Z]""")
     assert comparison.search('if effect.rule == "fenced-alive":')
     assert [path.name for path in SOURCES if "diagnosis" in path.parts and comparison.search(path.read_text())] == []
+
+
+def test_outputs_import_only_types_from_the_modules_that_their_contract_exempts():
+    exempt = set(re.findall(r"reports\.\S+ -> (\S+)", (ROOT / ".importlinter").read_text()))
+    names = {name for path in (ROOT / "reports").rglob("*.py") for name in imports_of(path.read_text())}
+    imported = {name for name in names if name in exempt or name.rpartition(".")[0] in exempt}
+    others = {name for name in imported if not isinstance(pkgutil.resolve_name(name), type)}
+    assert imported
+    assert others <= {"ha_report.history.time_bounds.within"}  # a constructor of Bounds

@@ -8,7 +8,7 @@ from ha_report.content.timeline.build_timeline import build_timeline
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.history.final_status import members_of
 from ha_report.times import SECOND, microseconds
-from reports.timeline.affected_lanes import with_members
+from reports.timeline.lane_members import with_members
 from tests.lab.truth.store import STORED
 from tests.support.cluster_data import data_of
 from tests.support.long_cases import first_is_quick

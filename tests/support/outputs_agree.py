@@ -7,7 +7,7 @@ from ha_report.history.last_state import is_down_now
 from ha_report.history.periods import history_of
 from ha_report.times import microseconds
 from reports.exports import report_json
-from reports.timeline.affected_lanes import with_members
+from reports.timeline.lane_members import with_members
 
 
 def full_report(data, findings):

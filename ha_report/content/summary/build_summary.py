@@ -7,7 +7,11 @@ from ha_report.cluster.model.core import FailedOperation, base_name
 from ha_report.content.node_cards import node_names
 from ha_report.content.summary.headline import verdict_of
 from ha_report.content.summary.healthy_headline import has_logs
-from ha_report.content.summary.remaining_risks import other_causes, remaining_risk_lines, resources_without_replica
+from ha_report.content.summary.remaining_risks import (
+    pressing_findings,
+    remaining_risk_lines,
+    resources_without_replica,
+)
 from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.content.summary.told_incident import incident_verdict, told_incident, with_fault
 from ha_report.history.last_state import is_down_now, resource_location
@@ -78,7 +82,7 @@ def base_summary(
         proofs={},
         told=told.number if told else None,
         risk_lines=remaining_risk_lines(data, state, told),
-        other_causes=other_causes(findings, verdict),
+        pressing_findings=pressing_findings(findings, verdict),
         running_by_resource=_running_by_resource(data),
     )
 

@@ -30,6 +30,7 @@ SEVERITY_COUNT_TEXTS = {
 }
 NO_FAILURE = ("No failed operation found in {count} file", "No failed operation found in {count} files")
 NO_CLUSTER = ("No cluster data found in {count} file", "No cluster data found in {count} files")
+_NO_MESSAGES = Phrase("The files contain no cluster messages.")
 
 
 def no_failure_verdict(
@@ -91,10 +92,14 @@ def healthy_verdict(
     data: ClusterData, findings: Sequence[Finding], files_read: Sequence[InputFile], state: ServiceState
 ) -> Verdict:
     """Return how many nodes and resources are up, then what an administrator changed, such as a node in standby."""
-    counts = Phrase.joined([part.full_text for part in count_lines(data, state) if part.label is None], ", ")
+    counts: str = Phrase.joined([part.full_text for part in count_lines(data, state) if part.label is None], ", ")
     changes = [
         finding for finding in findings if not finding.claim.is_about_future and finding.claim.topic != Topic.OLD_RECORD
     ]
+    sentence, coverage = counts, list(coverage_sentences(data, files_read))
+    if not _has_past_failure(data, findings):
+        sentence = _nothing_failed_sentence(data, counts)
+        coverage = [text for text in coverage if text is not _NO_MESSAGES or has_logs(data)]  # the sentence says so
     cause = Phrase.joined(
         [
             *(
@@ -102,10 +107,9 @@ def healthy_verdict(
                 for finding in changes[:1]
             ),
             *disabled_sentences(data),
-            *coverage_sentences(data, files_read),
+            *coverage,
         ]
     )
-    sentence = _healthy_sentence(data, findings, counts)
     held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
     standby_findings = (finding for finding in held if finding.node in state.members.standby)
     service_findings = (
@@ -115,11 +119,13 @@ def healthy_verdict(
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
 
 
-def _healthy_sentence(data: ClusterData, findings: Sequence[Finding], counts: str) -> str:
-    if any(finding.claim.topic == Topic.OLD_RECORD and finding.claim.over_us for finding in findings):
-        return counts  # a probe failed, and was repaired
-    if facts_of(data, FactKind.FENCING_FAILED):
-        return counts
+def _has_past_failure(data: ClusterData, findings: Sequence[Finding]) -> bool:
+    """Say whether a probe failed and was repaired, or a fencing failed."""
+    was_repaired = any(finding.claim.topic == Topic.OLD_RECORD and finding.claim.over_us for finding in findings)
+    return was_repaired or bool(facts_of(data, FactKind.FENCING_FAILED))
+
+
+def _nothing_failed_sentence(data: ClusterData, counts: str) -> str:
     if has_logs(data):
         return Phrase("{counts}; nothing failed in this period", counts=counts)
     return Phrase(
@@ -150,7 +156,7 @@ def coverage_sentences(data: ClusterData, files_read: Sequence[InputFile]) -> It
     if not data.event_rows and any(entry.is_log and entry.first_time_us for entry in files_read):
         yield Phrase("The logs contain no message that ha-report knows.")
     elif not data.event_rows:
-        yield Phrase("The files contain no cluster messages.")
+        yield _NO_MESSAGES
     elif end is not None:
         window = window_text((local(begin, data.zone), local(end, data.zone)))
         if nodes:

@@ -131,3 +131,13 @@ def _quorum_risk_lines(data: ClusterData) -> Iterator[StateLine]:
         if votes and expected and votes < expected and votes == expected // 2 + 1:
             text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))
             yield StateLine("doubtful", Phrase("Quorum at risk"), text)
+
+
+def pressing_findings(findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding, ...]:
+    """Return the other findings for the first screen: ongoing errors, or all except advice if no finding leads."""
+    if verdict.finding is None and not verdict.is_healthy:
+        return tuple(finding for finding in findings if not finding.claim.is_about_future)
+    causes = other_causes(findings, verdict)
+    listed = set(map(id, (verdict.finding, *causes)))
+    errors = (finding for finding in findings if finding.severity == "error" and finding.claim.over_us is None)
+    return (*causes, *(finding for finding in errors if id(finding) not in listed))

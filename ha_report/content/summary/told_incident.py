@@ -1,6 +1,6 @@
 """Finds the incident that a report tells, and the headline of any incident."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
@@ -11,7 +11,7 @@ from ha_report.facts.model import FactKind
 from ha_report.history.absences import Onset
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import fault_finding, is_about_fault, telling_findings
-from ha_report.incidents.account.model import IncidentAccount
+from ha_report.incidents.account.model import AccountLink, IncidentAccount
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import course_of
 from ha_report.incidents.model import Incident
@@ -79,3 +79,11 @@ def incident_verdict(data: ClusterData, incident: Incident, findings: Sequence[F
         finding=None,
         evidence=quotes(data, opening.sources),
     )
+
+
+def untold_findings(
+    findings: Iterable[Finding], verdict: Verdict, account: Iterable[AccountLink]
+) -> tuple[Finding, ...]:
+    """Return findings without the headline's fault, and those of which a link of the account says all."""
+    told = {link.title for link in account if link.kind is FactKind.FENCING_NOTIFIED}
+    return tuple(finding for finding in findings if finding is not verdict.fault and finding.title not in told)

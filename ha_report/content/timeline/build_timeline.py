@@ -16,8 +16,10 @@ from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.partitions import Partition, partitions
 from ha_report.cluster.time_tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
 from ha_report.content.event_importance import event_table_of
+from ha_report.content.timeline.affected_lanes import split_off_quiet_lanes
 from ha_report.content.timeline.bar_facts import with_facts
 from ha_report.content.timeline.density import density_of
+from ha_report.content.timeline.departure_effects import with_departures
 from ha_report.content.timeline.marks import (
     LONGEST_QUOTE,
     change_marks,
@@ -39,7 +41,7 @@ from ha_report.times import instant, microseconds, utc
 from ha_report.wording.phrases import listed
 from reports.content.report_data import Bar, Lane, Mark, Timeline
 from reports.text.formatting import message_text
-from reports.timeline.affected_lanes import split_off_quiet_lanes, with_members
+from reports.timeline.lane_members import with_members
 
 UNNAMED_NODES = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
 MAX_BARS = 3_000
@@ -82,7 +84,7 @@ def build_timeline(
         end=end,
         focus=_focus_window([*nodes, *resources, *quiet], begin, end, focus_time),
         letters=letters,
-        nodes=tuple(nodes),
+        nodes=tuple(with_departures(data, nodes, resources)),
         resources=tuple(resources),
         quiet_lanes=tuple(quiet),
         cluster=tuple(cluster),

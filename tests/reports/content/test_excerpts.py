@@ -1,8 +1,10 @@
 from datetime import timedelta
 
+from ha_report.content.event_excerpt import MAX_REPEATS, MAX_SHOWN, excerpt_of
 from ha_report.content.event_importance import by_column, event_table
-from reports.content.excerpts import MAX_REPEATS, MAX_SHOWN, excerpt_of, important_step_indexes, shortened_story
+from ha_report.content.story_steps import ranked_story
 from reports.content.report_data import StoryStep
+from reports.content.story_parts import shortened_story
 from tests.reports.sample_data import BEGIN, FAILED_START, START, crowded, event, nic_none, repeating
 
 
@@ -38,10 +40,12 @@ def test_routine_is_not_among_what_matters():
     assert kinds.isdisjoint({"controller-state", "operation-requested", "transition-ended"})
 
 
-def test_what_led_to_a_failure_outweighs_errors_far_from_it():
+def test_the_events_of_an_incident_outweigh_errors_at_other_times():
     noise = [event(3_600 + second, f"error {second}", level="error", kind=f"agent-{second}") for second in range(200)]
     before = event(34, "Quorum lost", kind="quorum", level="warning")
-    chosen = excerpt_of(event_table(by_column([before, START, *noise]), [FAILED_START]), [BEGIN.replace(second=35)])
+    chosen = excerpt_of(
+        event_table(by_column([before, START, *noise]), [FAILED_START]), [(before.time_us, START.time_us + 1)]
+    )
     assert [entry.row.text for entry in chosen.key_events] == ["Quorum lost", START.text]
 
 
@@ -59,7 +63,10 @@ def step(minute, severity="notice", text="r_ip started on node01"):
 
 
 def chosen(story, most):
-    return [(part.folded, [step_.sentence for step_ in part.steps]) for part in shortened_story(story, most)]
+    return [
+        (part.folded, [step_.sentence for step_ in part.steps])
+        for part in shortened_story(ranked_story(story, None), most)
+    ]
 
 
 def test_a_short_story_is_told_whole():
@@ -69,17 +76,6 @@ def test_a_short_story_is_told_whole():
 
 def test_no_steps_make_no_story():
     assert shortened_story([], 3) == []
-
-
-def test_of_a_long_story_what_went_wrong_stays_and_what_stood_near_it():
-    story = [step(minute, text=f"step {minute}") for minute in range(0, 100, 10)]
-    story[5:6] = [step(49, text="before"), step(50, "error", "it failed"), step(51, text="behind")]
-    assert chosen(story, 4) == [
-        (True, [f"step {minute}" for minute in range(0, 50, 10)]),
-        (False, ["before", "it failed", "behind"]),
-        (True, [f"step {minute}" for minute in range(60, 90, 10)]),
-        (False, ["step 90"]),
-    ]
 
 
 def test_what_fails_over_and_over_leaves_room_for_another_failure():
@@ -93,11 +89,8 @@ def test_every_step_is_in_one_part():
     assert [step_ for part in shortened_story(story, 10) for step_ in part.steps] == story
 
 
-def test_a_story_that_is_cut_keeps_the_latest_failure_its_fencing_and_the_last_step():
-    kinds = ("failed", "dc", "lost", "no-quorum", "fenced", "changed", "moved", "back", "dc")
-    grave = ("failed", "lost", "no-quorum")
-    story = [
-        step(60 if number else 0, "error" if kind in grave else "notice", kind)._replace(kind=kind)
-        for number, kind in enumerate(kinds)
-    ]
-    assert [story[index].kind for index in sorted(important_step_indexes(story, 3))] == ["lost", "fenced", "back"]
+def test_a_long_story_keeps_its_errors_the_steps_of_incidents_and_its_end():
+    story = [step(minute, text=f"step {minute}") for minute in range(10)]
+    story[0] = step(0, text="asked for")._replace(incidents=(1,))
+    story[5] = step(5, "error", "it failed")
+    assert [texts for folded, texts in chosen(story, 3) if not folded] == [["asked for"], ["it failed"], ["step 9"]]

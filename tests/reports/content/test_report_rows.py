@@ -7,12 +7,11 @@ from pathlib import Path
 import pytest
 
 from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot
+from ha_report.content.event_excerpt import excerpt_of
 from ha_report.content.event_importance import by_column, event_table
 from ha_report.content.node_cards import last_status_files, node_cards
 from ha_report.errors import UserError
-from reports.content.excerpts import excerpt_of, important_step_indexes
 from reports.content.node_cards import counts_by_node, counts_by_resource
-from reports.content.report_data import StoryStep
 from reports.exports.events_csv import quoted
 from reports.report_folder import check_destination, write_error
 from reports.text.formatting import iso_time, result_text, window_text
@@ -38,23 +37,13 @@ def test_of_copies_the_one_with_a_fraction_of_the_second_is_shown_though_another
     assert (merged.row.time, merged.row.text) == (second(1.5), "Quorum lost")
 
 
-def test_an_excerpt_prefers_what_is_near_any_failure_and_is_in_order_of_time():
+def test_an_excerpt_prefers_the_events_of_any_incident_and_is_in_order_of_time():
     events = [event(minute * 60, f"event {minute}", resource=f"r{minute}") for minute in range(100)]
-    excerpt = excerpt_of(event_table(by_column(events)), [second(90 * 60), second(60 * 60)])
+    excerpt = excerpt_of(
+        event_table(by_column(events)), [(events[first].time_us, events[first + 2].time_us) for first in (90, 60)]
+    )
     assert [merged.numbers[0] for merged in excerpt.shown] == [*range(100)]
     assert [merged.numbers[0] for merged in excerpt.key_events] == [60, 61, 90, 91]
-
-
-def test_a_short_story_has_the_errors_and_what_happened_near_them():
-    steps = [(None, "notice"), (second(0), "notice"), (second(600), "notice"), (second(610), "error")]
-    story = [StoryStep(time, None, severity, "x", f"{time}", None) for time, severity in steps]
-    assert important_step_indexes(story, 2) == {2, 3}
-
-
-def test_steps_near_an_error_are_found_though_the_errors_are_out_of_order():
-    steps = [(second(0), "notice"), (second(600), "notice"), (second(9000), "error"), (second(610), "error")]
-    story = [StoryStep(time, None, severity, "x", f"{time}", None) for time, severity in steps]
-    assert important_step_indexes(story, 3) == {1, 2, 3}
 
 
 def test_a_time_of_another_zone_is_written_in_utc():

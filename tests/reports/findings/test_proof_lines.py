@@ -91,3 +91,15 @@ def test_parts_of_one_aspect_share_a_label_and_a_quotation_is_labelled_with_its_
         ("Impact", "web is down. vip waits."),
     ]
     assert [(found.label, found.text) for found in labelled_parts(NO_ROUTE)] == [("Cause", NO_ROUTE.cause)]
+
+
+@pytest.mark.parametrize(
+    ("text", "marked"),
+    [
+        ("property symmetric-cluster=false stonith-enabled=false", "stonith-enabled=false"),
+        ('<nvpair id="a" name="stonith-enabled" value="false"/>', 'value="false"'),
+    ],
+)
+def test_the_setting_of_a_claim_is_marked_whatever_the_title_says(text, marked):
+    finding = NO_ROUTE._replace(title="Unsafe", evidence=lines(text), claim=Claim(setting="stonith-enabled"))
+    assert proof_of(finding).highlighted_words == (marked,)

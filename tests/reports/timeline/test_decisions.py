@@ -37,7 +37,7 @@ def bar(begin, end, state, on=None):
     return Bar(second(begin), second(end), state, on)
 
 
-LOST = Lane("node01", "node", (bar(0, 10, "online"), bar(10, 60, "lost")))
+LOST = Lane("node01", "node", (bar(0, 10, "online"), bar(10, 60, "lost")), departures=((second(10), ("a", "c")),))
 CALM = Lane("node02", "node", (bar(0, 60, "online"),))
 MOVED = Lane("a", "resource", (bar(0, 10, "started", "node01"), bar(10, 12, "down"), bar(12, 60, "started", "node02")))
 STAYED = Lane("b", "resource", (bar(0, 60, "started", "node02"),))
@@ -67,24 +67,3 @@ def test_a_change_of_role_names_only_its_node():
 
 def test_the_plans_for_a_resource_that_never_ran_or_failed_are_no_decisions():
     assert decisions(planned(1, "Start", "node01"), start(5, "node01", resource="other")) == []
-
-
-def lines_from(*bars, to=MOVED):
-    """Return the times of the lines that lead from node01, which has these bars, to a resource."""
-    lane = Lane("node01", "node", bars)
-    return [part.time for part in connections([lane], [to]).get(id(lane), [])]
-
-
-def test_a_node_that_is_lost_and_then_fenced_left_once():
-    assert lines_from(bar(0, 5, "online"), bar(5, 8, "lost"), bar(8, 60, "fenced")) == [second(5)]
-
-
-def test_a_line_leads_only_to_what_stopped_on_that_node_soon_after_it_left():
-    left = (bar(0, 10, "online"), bar(10, 90, "lost"))
-
-    def stopping(end, on):
-        return Lane("a", "resource", (bar(0, end, "started", on), bar(end, 90, "down")))
-
-    assert lines_from(*left, to=stopping(12, "node01")) == [second(10)]
-    assert lines_from(*left, to=stopping(12, "node02")) == []
-    assert lines_from(*left, to=stopping(50, "node01")) == []

@@ -11,7 +11,7 @@ from ha_report.content.timeline.node_lanes import log_gap_bars, node_bars, node_
 from ha_report.content.timeline.resource_lanes import outage_bars, subtract_bars
 from ha_report.history.periods import history_of
 from reports.content.report_data import Bar, Mark
-from reports.timeline.affected_lanes import with_members
+from reports.timeline.lane_members import with_members
 from tests.reports.sample_data import BEGIN, BEGIN_US, FAILED_START, NO_ROUTE, START, cluster_data, event, log
 from tests.reports.timeline.timelines import bar, kinds, node, second, start, stop, timeline_of
 

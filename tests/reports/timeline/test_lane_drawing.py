@@ -3,11 +3,11 @@
 import pytest
 
 from ha_report.cluster.model.core import Evidence
+from ha_report.content.timeline.affected_lanes import is_quiet, split_off_quiet_lanes
 from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.markdown import mermaid_gantt
 from reports.text.language import ENGLISH
 from reports.timeline import terminal_plot
-from reports.timeline.affected_lanes import is_quiet, split_off_quiet_lanes
 from reports.timeline.layout import TimelineLayout, count_width, first_row, ticks
 from reports.timeline.svg import SvgWriter
 from tests.reports.timeline.timelines import bar, second

@@ -29,7 +29,7 @@ from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_fr
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.finding import Basis, Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -166,6 +166,7 @@ def _shared_address_risk_finding(data: ClusterData, address: str, resources: lis
         remedy=_change_address_steps(data, resources),
         verify=_verify_steps(address),
         references=(_REFERENCE,),
+        claim=Claim(setting="ip"),
     )
 
 

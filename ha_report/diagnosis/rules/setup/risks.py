@@ -17,7 +17,7 @@ from ha_report.diagnosis.checks.verdicts import Violation
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.check_result import CheckLevel, CheckResult
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.results.finding import Claim, Depth, Finding, Topic
 from ha_report.troubles import from_failures
 
 # Checks by subject and id. Checks whose faults other rules already diagnose run only in `audit`.
@@ -37,6 +37,12 @@ _CHECKS_AFTER_SPLIT = (("fencing", "fence-delay"), ("storage", "drbd-fencing"))
 _CHECKS_AFTER_FENCING = (("sbd", "sbd-msgwait"), ("sbd", "sbd-fencing-timeout"))
 _CHECKS_AFTER_FAILURE = (("resources", "order-and-colocation"), ("machines", "mounted-at-boot"))
 _CHECKS_AFTER_TIMEOUT = (("resources", "advised-timeouts"),)
+_SETTING_BY_CHECK = {
+    "fencing-enabled": "stonith-enabled",
+    "quorum-policy": "no-quorum-policy",
+    "failures-expire": "migration-threshold",
+    "on-fail-block": "on-fail",
+}
 
 
 @rule("risky-configuration", topic=Topic.RISK, depth=Depth.ADVICE)
@@ -107,4 +113,5 @@ def _finding(result: CheckResult) -> Finding:
         remedy=result.fix,
         verify=result.verify or (CHECK_CONFIGURATION,),
         references=result.references,
+        claim=Claim(setting=_SETTING_BY_CHECK.get(result.id)),
     )

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, dropwhile
 
 from reports.content.report_data import Lane
+from reports.timeline.lane_members import with_members
 
 _UP_STATES = frozenset({"online", "starting"})  # states of a node that only started
 _RUNNING_STATES = frozenset({"started", "promoted", "unpromoted"})
@@ -26,21 +27,6 @@ def split_off_quiet_lanes(
         [lane for lane in nodes if id(lane) not in folded],
         [lane for lane in resources if id(lane) not in folded],
         quiet,
-    )
-
-
-def with_members(lanes: Iterable[Lane]) -> Iterator[Lane]:
-    """Yield `lanes` and all lanes that are folded into them."""
-    for lane in lanes:
-        yield lane
-        yield from with_members(lane.members)
-
-
-def number_of_resources(lanes: Iterable[Lane]) -> int:
-    """Return how many resources the lanes show; a group counts its members, and a clone of one resource is one."""
-    return sum(
-        number_of_resources(member for member in lane.members if member.kind != "instance") or int(lane.kind != "node")
-        for lane in lanes
     )
 
 

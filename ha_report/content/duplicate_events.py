@@ -1,7 +1,5 @@
 """Merges the copies of an event that several logs hold."""
 
-from collections.abc import Iterable
-
 from ha_report.cluster.model.core import Source
 from ha_report.times import SECOND
 from reports.content.event_table import EventTable
@@ -31,14 +29,9 @@ def duplicate_groups(events: EventTable) -> list[tuple[int, ...]]:
     return [tuple(dict.fromkeys((max(group, key=precision), *group))) for group in groups.values()]
 
 
-def most_severe_row(events: EventTable, copies: Iterable[int]) -> int:
-    """Return the row number of the duplicate with the highest weight."""
-    return max(sorted(copies), key=events.weight.__getitem__)
-
-
 def merge_duplicates(events: EventTable, copies: tuple[int, ...]) -> MergedEvent:
     """Return the rows with the numbers `copies` as one event: the text of the first, the highest severity."""
-    worst = most_severe_row(events, copies)
+    worst = events.most_severe_row(copies)
     row = events.row(copies[0])._replace(severity=events.severity[worst], weight=events.weight[worst])
     sources = (Source(events.file[number], events.line[number]) for number in copies)
     return MergedEvent(row, tuple(dict.fromkeys(sources)), copies)
