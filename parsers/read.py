@@ -37,6 +37,7 @@ from parsers.logs.node_names import file_node, localhost_aliases, node_aliases
 from parsers.logs.parallel import Log, OnRead, Sift, ignore_progress, read_logs
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import LogHead, logs_outside, remove_overlap, remove_quoted
+from parsers.logs.unpacked_copy import planned_copies
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.readers_by_format import METRIC_READERS, pasted_outputs
 from parsers.recognise import has_sections
@@ -52,7 +53,7 @@ class ReadOptions(NamedTuple):
 
     window: Window = ALL_TIMES  # the times that the report covers
     jobs: int = 1  # worker processes for large inputs
-    scratch: Path | None = None  # directory for texts that have to be restored; None: only plain text is read
+    scratch: Path | None = None  # directory for restored and unpacked texts; None: only plain text is read
     on_read: OnRead = ignore_progress
     converts_journals: bool = True  # convert binary journals with journalctl
     sift: Sift | None = None  # looks for secrets in large logs
@@ -92,7 +93,7 @@ def read(
         add_text_clues(file)
     readings = Readings(
         inputs=[file.input for file in files],
-        paths={file.found.name: file.found.path for file in files},
+        paths={file.found.name: (file.log and file.log.unpacked) or file.found.path for file in files},
         line_offsets={file.found.name: file.log.all_line_offsets() for file in files if file.log is not None},
         fields_of=fields_of,
         is_harmless=is_harmless,
@@ -159,7 +160,11 @@ def _skip_rotated_logs(files: list[BundleFile], window: ReadWindow) -> None:
 
 def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions) -> None:
     """Read the files that may be logs, each into its `log`."""
-    logs = [Log(file.found.path, file.input, _section_to_read(file, window), options.sift) for file in files]
+    copies = planned_copies([file.found.path for file in files], options.scratch)
+    logs = [
+        Log(file.found.path, file.input, _section_to_read(file, window), options.sift, copy)
+        for file, copy in zip(files, copies, strict=True)
+    ]
     for file, log in zip(files, read_logs(logs, options.jobs, options.on_read), strict=True):
         file.log = log
         drop_command_output(file, log)
@@ -238,7 +243,7 @@ def _add_log(file: BundleFile, log: ParsedLog, dated_log: DatedLog, events: list
     readings.programs |= log.programs
     file.input.gaps_us = dated_log.gaps(events)
     file.input.first_time_us, file.input.last_time_us = dated_log.span(is_excerpt=not file.is_gathered)
-    if log.line_offsets.checkpoints and log.first is not None and not file.has_snapshot:
+    if log.is_seekable and log.first is not None and not file.has_snapshot:
         readings.counters[file.found.name] = _line_counter(file.found.path, log, dated_log.calendar).lines_before
 
 

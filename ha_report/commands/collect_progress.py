@@ -6,6 +6,7 @@ import click
 
 from collectors.collect import NodeProgress
 from ha_report.files.bundle_format import COMPLETE, TRUNCATED, UNREACHABLE
+from ha_report.wording.phrases import duration_text
 
 _UP, _CLEAR = "\x1b[{}A", "\x1b[2K"
 WAIT_MESSAGE_INTERVAL_S = 15  # when lines are not redrawn
@@ -61,7 +62,7 @@ class ProgressDisplay:
 
 
 def _progress_line(progress: NodeProgress) -> str:
-    amount = f"{_size_text(progress.received_bytes)}, {progress.seconds:.1f} s"
+    amount = f"{_size_text(progress.received_bytes)}, {duration_text(progress.seconds)}"
     record = progress.done
     if progress.waits_for:
         return f"{progress.node}: waiting for {progress.waits_for}, {amount}"

@@ -14,6 +14,7 @@ from contextlib import contextmanager
 import click
 
 from ha_report.commands.screen import supports_escapes
+from ha_report.wording.phrases import duration_text
 from reports.text.control_characters import one_line
 
 DELAY_S, INTERVAL_S = 2.0, 0.25
@@ -54,7 +55,7 @@ class CommandProgress:
         """Redraw the bar in place."""
         bar = click.progressbar(length=100, width=_BAR_COLUMNS, show_eta=False, show_percent=False, file=sys.stderr)
         bar.pos = self._percent
-        line = f"[{bar.format_bar()}] {time.monotonic() - self._began_s:.0f} s  {one_line(self._label)}"
+        line = f"[{bar.format_bar()}] {duration_text(round(time.monotonic() - self._began_s))}  {one_line(self._label)}"
         self.is_drawn = True
         click.echo(_ERASE_LINE + line[: shutil.get_terminal_size().columns - 1], err=True, nl=False)
 

@@ -10,7 +10,7 @@ from ha_report.cluster.time_tolerances import PROGRAM_CLOCKS_S
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_clarity import clarity
 from ha_report.logs.lines.timestamps import stamp_of
-from ha_report.logs.reader.positions import first_lines, lines_above, lines_from
+from ha_report.logs.reader.positions import first_lines, lines_from, lines_upwards
 
 _SCRIPT_OUTPUT_LINES = 4
 _HEAD_LINES = 400  # from the beginning of a file, in which a setting is looked for
@@ -28,7 +28,7 @@ _WATCHDOG_TIMEOUT = lazy_compile(r"Timeout \(watchdog\) *: *(\d{1,6})\s*$")
 def logged_just_before(data: ClusterData, source: Source) -> Iterator[Evidence]:
     """Yield the lines above a message, the last first, except those whose times are far from it."""
     reported = stamp_of(data.quotes.evidence(source).text)
-    for line in reversed(lines_above(data, source, _LINES_ABOVE)):
+    for line in lines_upwards(data, source, _LINES_ABOVE):
         written = stamp_of(line.text)
         if written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S):
             yield line
@@ -36,7 +36,7 @@ def logged_just_before(data: ClusterData, source: Source) -> Iterator[Evidence]:
 
 def kernel_trace(data: ClusterData, report: Event) -> list[Evidence]:
     """Return a report of the kernel with the lines that may hold its trace."""
-    return lines_from(data, Source(report.file, report.line), _TRACE_LINES)
+    return list(lines_from(data, Source(report.file, report.line), _TRACE_LINES))
 
 
 def agent_lines_since(data: ClusterData, start: Event) -> list[Evidence]:
@@ -47,8 +47,8 @@ def agent_lines_since(data: ClusterData, start: Event) -> list[Evidence]:
 
 def script_output(data: ClusterData, result: Event) -> list[str]:
     """Return what a script of Heartbeat printed: ha-debug has it, without time and level, right above the result."""
-    above = lines_above(data, Source(result.file, result.line), _SCRIPT_OUTPUT_LINES)
-    lines = takewhile(lambda line: not _LOG_HEADER.search(line.text), reversed(above))
+    above = lines_upwards(data, Source(result.file, result.line), _SCRIPT_OUTPUT_LINES)
+    lines = takewhile(lambda line: not _LOG_HEADER.search(line.text), above)
     return [line.text.strip() for line in lines if clarity(line.text) or "usage" in line.text.lower()][::-1]
 
 
@@ -61,8 +61,8 @@ def execution_times_ms(data: ClusterData, results: Iterable[Source]) -> list[int
 def fence_agent_of_output(data: ClusterData, output: Event) -> str | None:
     """Return the fence agent that a line of terminal output names, or else the command a few lines above it."""
     source = Source(output.file, output.line)
-    lines = [*lines_above(data, source, _COMMAND_SEARCH_LINES), data.quotes.evidence(source)]
-    return next((match[0] for line in reversed(lines) if (match := _FENCE_AGENT.search(line.text))), None)
+    lines = [data.quotes.evidence(source), *lines_upwards(data, source, _COMMAND_SEARCH_LINES)]
+    return next((match[0] for line in lines if (match := _FENCE_AGENT.search(line.text))), None)
 
 
 def dumped_watchdog_timeout(data: ClusterData, node: str | None) -> tuple[int, Evidence] | None:

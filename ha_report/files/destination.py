@@ -2,12 +2,13 @@
 
 import errno
 import os
+import shutil
 import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
-from tempfile import TemporaryDirectory, mkdtemp, mkstemp
+from tempfile import TemporaryDirectory, gettempdir, mkdtemp, mkstemp
 from typing import BinaryIO
 
 from ha_report.errors import DestinationExists, UserError
@@ -135,3 +136,11 @@ def exchange_in_steps(new: Path, old: Path) -> None:
     finally:
         with suppress(OSError):  # keep the directory if it is not empty
             folder.rmdir()
+
+
+def free_temporary_bytes() -> int:
+    """Return the free space in the temporary directory."""
+    try:
+        return shutil.disk_usage(gettempdir()).free
+    except (OSError, AttributeError):  # not every platform can tell
+        return 0

@@ -99,6 +99,11 @@ def duration_text(seconds: float, rounded: Callable[[float], int] = round) -> st
     return Phrase(template, count=f"{rounded(seconds * 10 / size) / 10:,.1f}".removesuffix(".0"))
 
 
+def offset_text(seconds: float) -> str:
+    """Return a clock's offset or step with its sign: "+0.2 s", "-5 min"."""
+    return Phrase.joined(["-" if seconds < 0 else "+", duration_text(abs(seconds))], "")
+
+
 def interval_text(interval_ms: int) -> str:
     """Return a configured time, which is never rounded: "10 s", "1.5 s", "5 min"."""
     minutes, rest = divmod(interval_ms, 60_000)

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import PARTLY_READ, Evidence
 from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, open_decompressed
+from ha_report.files.kept_lines import KeptLines
 from ha_report.knowledge.base import cached_by_site
 from ha_report.logs.lines.quotes import CONTEXT_LINES, NEARBY_LINES
 from parsers.logs import event_limit
@@ -26,6 +27,7 @@ from parsers.logs.scan import Scanner, blocks_of
 from parsers.logs.time_samples import PROBED_SIZE, Sampler
 from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
 from parsers.logs.unknown_errors import AGENT_EVENT_KINDS, DAEMONS, ROUTINE_MONITOR, is_logged_by_fence_agent, kind_of
+from parsers.logs.unpacked_copy import UnpackedCopy
 from parsers.system import sudo_lines
 from parsers.text.plain_text import without_terminal_codes
 
@@ -42,12 +44,14 @@ _READ_AHEAD_MIN_BYTES = 1 << 20  # compressed size from which a separate thread 
 _CONTEXT_SIZE = 96 << 20  # bytes of lines that are kept of a compressed file: events and the lines around them
 
 
-def read_log(path: Path, log: ParsedLog, part: slice | None = None, find: Finder | None = None) -> None:
+def read_log(
+    path: Path, log: ParsedLog, part: slice | None = None, find: Finder | None = None, copy: UnpackedCopy | None = None
+) -> None:
     """Read the log at `path` into `log`.
 
     A damaged or truncated compressed file is read as far as possible, and `log.input.skipped` gives the reason.
     `part` limits a plain file to a range of bytes that begins and ends with whole lines.  `find` replaces the usual
-    search for the anchors.
+    search for the anchors.  The text of a compressed file is saved to `copy`, if it fits.
     """
     with open_decompressed(path) as file:
         if not isinstance(file, DecompressedStream):
@@ -63,8 +67,12 @@ def read_log(path: Path, log: ParsedLog, part: slice | None = None, find: Finder
 
         large = path.stat().st_size >= _READ_AHEAD_MIN_BYTES
         with blocks_ahead(file.fill) if large else nullcontext(file.fill) as readinto:
-            read_blocks(blocks_of(readinto), log, keep_context=True, find=find)
-    log.line_offsets.checkpoints = []
+            blocks = blocks_of(readinto)
+            read_blocks(copy.watch(blocks) if copy else blocks, log, keep_context=True, find=find)
+    if copy and copy.is_usable:
+        log.unpacked, log.line_offsets.kept = copy.path, KeptLines()
+    else:
+        log.line_offsets.checkpoints = []
 
 
 def read_blocks(
@@ -198,7 +206,8 @@ class _CandidateReader:
             if self.context is not None:
                 # If a start or stop fails, the diagnosis also reads the lines around its request.
                 is_request = event.kind == "operation-requested" and event.operation in ("start", "stop")
-                lines = _FAILURE_CONTEXT_LINES if failed or is_request else CONTEXT_LINES
+                is_in_diff = event.kind in ("cib-diff", "ticket-changed")
+                lines = _FAILURE_CONTEXT_LINES if failed or is_request or is_in_diff else CONTEXT_LINES
                 self.context.note(candidate.number, candidate.begin, lines)
 
     def _read_line(

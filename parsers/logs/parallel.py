@@ -26,6 +26,7 @@ from parsers.logs.message_matching import anchors_of, message_matcher, pattern_t
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_samples import PROBED_SIZE, probe_log
 from parsers.logs.timestamps_and_year_rollover import add_years
+from parsers.logs.unpacked_copy import UnpackedCopy
 from parsers.logs.window import LogSection, count_lines_before
 
 _PART_SIZE = 32 << 20  # minimum bytes per part; a smaller one is not worth a process
@@ -49,6 +50,7 @@ class Log(NamedTuple):
     input: InputFile
     section: LogSection | None = None  # the part of it to read; None for all of it
     sift: Sift | None = None
+    copy: UnpackedCopy | None = None
 
 
 class _Task(NamedTuple):
@@ -134,11 +136,9 @@ def _run_task(task: _Task) -> ParsedLog:
     if task.part and not task.full_range:
         log.unrequested = []
     try:
-        read_log(task.log.path, log, task.part, _sifting_finder(task.log, log))
+        read_log(task.log.path, log, task.part, _sifting_finder(task.log, log), task.log.copy)
         full_range = task.full_range if task.part else slice(0, log.input.bytes)
-        if (
-            full_range and full_range.stop - full_range.start >= PROBED_SIZE and log.line_offsets.checkpoints
-        ):  # it is plain
+        if full_range and full_range.stop - full_range.start >= PROBED_SIZE and log.is_seekable:
             probe_log(task.log.path, log, full_range.start, full_range.stop)
     except DECOMPRESSION_ERRORS as problem:
         log.input.skipped = f"{PARTLY_READ}: {problem}"

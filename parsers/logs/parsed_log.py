@@ -5,6 +5,7 @@ from __future__ import annotations
 from array import array
 from collections import Counter
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any
 
 from ha_report.cluster.model.core import InputFile, OperationRecord, Source
@@ -48,6 +49,7 @@ class ParsedLog:
     samples: list[LineTime] = field(default_factory=list)  # times of lines spread over the file
     usual_gaps: Counter[int] = field(default_factory=Counter)  # microseconds between lines, where few were sampled
     line_offsets: LineOffsets = field(default_factory=LineOffsets)  # where lines begin
+    unpacked: Path | None = None  # the plain copy of a compressed log, to which `line_offsets` then refer
     section: LogSection | None = None  # the part of the file that was read; None for all of it
     left_out: Counter[str] = field(default_factory=Counter)  # kinds of the events that exceeded the limit
 
@@ -96,6 +98,11 @@ class ParsedLog:
         """Remember the program of a line if it is a daemon of the cluster."""
         if header.program in DAEMONS:
             self.programs.add(header.program)
+
+    @property
+    def is_seekable(self) -> bool:
+        """Whether `line_offsets` are known, and refer to the log's own file."""
+        return bool(self.line_offsets.checkpoints) and self.unpacked is None
 
     def all_line_offsets(self) -> LineOffsets:
         """Return where lines begin, including those of the events."""

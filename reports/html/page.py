@@ -17,6 +17,7 @@ from markupsafe import Markup
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.results.finding import Finding, Topic
 from ha_report.times import local
+from ha_report.wording.phrases import offset_text
 from reports.content.differences_table import differences_table
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import Report
@@ -136,6 +137,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "local": partial(local, zone=report.zone),
         "number": number_html,
         "size": size_text,
+        "offset": offset_text,
         "result": result_text,
         "window": window_text,
         "short_title": short_title,

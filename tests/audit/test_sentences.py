@@ -104,7 +104,7 @@ CASES = {
             "node02/syslog": RESULT.format(10, "start", node="node02") + RESULT.format(11, "stop", node="node02"),
             "node01/syslog": FENCED + RESULT.format(16, "start", node="node01"),
         },
-        "It last ran there 5 hours before these files end.", "st last fenced a node 3 hours before",
+        "It last ran there 5 h before these files end.", "st last fenced a node 3 h before",
     ),
     "only a scheduler input has a status": (
         cib(states=None), {"node01/pe-input-1": later(cib(), 0)}, "The rehearsal starts from the scheduler's last input",

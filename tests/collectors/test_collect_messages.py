@@ -23,9 +23,9 @@ STEPS = [
     NodeProgress("node02", "", 0, 6.0, NodeRecord("node02", problem="it does not answer")),
 ]
 LINES = [
-    "node01: connecting, 0 kB, 0.0 s",
+    "node01: connecting, 0 kB, 0 s",
     "node01: cib.xml, 99 kB, 0.5 s",
-    "node01: done, 1 items, 0.1 MB, 1.0 s",
+    "node01: done, 1 items, 0.1 MB, 1 s",
     "node02: not gathered: it does not answer",
 ]
 RESULT = (
@@ -56,7 +56,7 @@ def test_a_long_wait_is_told_now_and_then(capsys):
     board = ProgressDisplay(["node01"], terminal=False, quiet=False, verbose=0)
     for seconds in range(3, 30):
         board.update(NodeProgress("node01", "", 0, seconds, waits_for="the login"))
-    assert capsys.readouterr().err.splitlines() == [f"node01: waiting for the login, 0 kB, {at}.0 s" for at in (3, 18)]
+    assert capsys.readouterr().err.splitlines() == [f"node01: waiting for the login, 0 kB, {at} s" for at in (3, 18)]
 
 
 @pytest.mark.parametrize(

@@ -8,22 +8,20 @@ their parents.
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from html import unescape
-from itertools import pairwise
 from typing import NamedTuple
 from xml.etree.ElementTree import Element
 
 from ha_report.cluster.changes.limits import MAX_DIFFS
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import timed_events_of
-from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.reader.positions import lines_from, lines_upwards
 
 CREATE, SET, DELETE = "create", "set", "delete"
 Path = tuple[tuple[str, str | None], ...]  # tags and ids below <configuration>
 
-# How many lines around a diff's event are read: at first, in a compressed log, and at most.
-_FIRST_READ_LINES, _PREFETCHED_LINES, _MAX_DIFF_LINES = 12, 100, 1000
+_MAX_DIFF_LINES = 1000  # in each direction from its event
 _MAX_INTERLEAVED_LINES = 10  # lines of other programs within a diff
 _DIFF_LINE = lazy_compile(r"\s*(?:[\w:]+:\s+){0,4}(?P<sign>\+\+|--|\+~|\+|-) +(?P<rest>[/<].*)")
 _NEXT_DIFF = lazy_compile(r"Diff: --- |Local-only Change: |cib:diff: - <cib ")
@@ -75,7 +73,6 @@ def patches_of(data: ClusterData) -> list[Patch]:
     patches: dict[tuple[int, int], Patch] = {}
     counts: Counter[tuple[str, str | None, int]] = Counter()  # a cluster that is set up anew repeats its epochs
     diff_events = timed_events_of(data, "cib-diff")[-MAX_DIFFS:]
-    read_ahead(data, diff_events)
     for diff_event in diff_events:
         epoch = int(diff_event.value) if diff_event.value else int(diff_event.reason or 0) + 1
         counts[diff_event.file, diff_event.writer, epoch] += 1
@@ -88,12 +85,6 @@ def patches_of(data: ClusterData) -> list[Patch]:
     return list(patches.values())
 
 
-def read_ahead(data: ClusterData, diff_events: Iterable[Event]) -> None:
-    """Read the lines around some events in one pass through each compressed log."""
-    for file, file_events in grouped(diff_events, lambda diff_event: diff_event.file).items():
-        data.quotes.read_ahead(file, map(_prefetch_range, file_events))
-
-
 class _DiffLine(NamedTuple):
     sign: str
     rest: str
@@ -102,12 +93,13 @@ class _DiffLine(NamedTuple):
 
 def diff_at(data: ClusterData, diff_event: Event) -> tuple[list[_DiffLine], PatchOrigin]:
     """Return the lines of the diff to which an event belongs, and who asked for it."""
-    host = data.fields_of(next(_lines_from(data, diff_event, 1), Evidence("", 0, "")).text).node
-    after, origin = _part_of_diff(data, diff_event, host, _lines_from(data, diff_event, 1))
+    source = Source(diff_event.file, diff_event.line)
+    host = data.fields_of(data.quotes.evidence(source).text).node
+    after, origin = _part_of_diff(data, diff_event, host, lines_from(data, source, _MAX_DIFF_LINES))
     if "@epoch=" not in diff_event.text:
         return after, origin
     # Deletions are logged before the new epoch.
-    before, _ = _part_of_diff(data, diff_event, host, _lines_from(data, diff_event, -1))
+    before, _ = _part_of_diff(data, diff_event, host, lines_upwards(data, source, _MAX_DIFF_LINES))
     return [*reversed(before), *after], origin
 
 
@@ -132,22 +124,6 @@ def _part_of_diff(
             diff_lines.append(_DiffLine(edit["sign"], edit["rest"], Source(line.file, line.line)))
             last = line.line
     return diff_lines, PatchOrigin()
-
-
-def _prefetch_range(diff_event: Event) -> tuple[int, int]:
-    return max(diff_event.line - _FIRST_READ_LINES, 1), diff_event.line + _PREFETCHED_LINES
-
-
-def _lines_from(data: ClusterData, diff_event: Event, step: int) -> Iterator[Evidence]:
-    """Yield the lines from an event on, or with a `step` of -1 those before it, the nearest first."""
-    if data.quotes.is_compressed(diff_event.file):  # it was read ahead
-        lines = data.quotes.line_range(diff_event.file, *_prefetch_range(diff_event))
-        yield from [line for line in lines if (line.line >= diff_event.line) == (step > 0)][::step]
-        return
-    for near, far in pairwise((0, _FIRST_READ_LINES, _PREFETCHED_LINES, _MAX_DIFF_LINES)):
-        first, end = sorted((diff_event.line + step * near, diff_event.line + step * far))
-        if end > 1:
-            yield from data.quotes.line_range(diff_event.file, max(first, 1), end - 1)[::step]
 
 
 def _edits(lines: Sequence[_DiffLine]) -> Iterator[Edit]:

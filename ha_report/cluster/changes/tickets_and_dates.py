@@ -51,9 +51,8 @@ def _logged_ticket_changes(data: ClusterData) -> Iterator[Change]:
     events = timed_events_of(data, "ticket-changed")
     if not events:
         return
-    from ha_report.cluster.changes.cib_diffs import diff_at, read_ahead  # noqa: PLC0415 - few clusters have tickets
+    from ha_report.cluster.changes.cib_diffs import diff_at  # noqa: PLC0415 - few clusters have tickets
 
-    read_ahead(data, events)
     for event in events:
         origin = diff_at(data, event)[1]
         if origin.operation == "cib_replace":

@@ -11,7 +11,7 @@ from ha_report.cluster.model.configuration import MachineFacts
 from ha_report.cluster.model.core import Event, InputFile, OperationRecord, Snapshot
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
-from ha_report.wording.phrases import duration_text
+from ha_report.wording.phrases import duration_text, offset_text
 
 _Row = TypeVar("_Row", bound=tuple[Any, ...])
 _Shifts = Mapping[str | None, int]  # microseconds to add, by node
@@ -117,9 +117,8 @@ def _skew_caveat(skew: ClockSkew) -> str:
 def _step_caveats(events: Sequence[Event]) -> Iterator[str]:
     for time_us, node, size_us in sorted(steps_in_running_cluster(events))[-_MAX_STEPS:]:
         yield Phrase(
-            "the clock on {node} was stepped by {sign}{length} at {time}; downtimes allow for this, other durations do not",
+            "the clock on {node} was stepped by {length} at {time}; downtimes allow for this, other durations do not",
             node=node,
-            sign="-" if size_us < 0 else "+",
-            length=duration_text(abs(size_us) / SECOND),
+            length=offset_text(size_us / SECOND),
             time=TimeWord(time_us, dated=True),
         )

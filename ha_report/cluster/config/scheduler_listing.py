@@ -4,8 +4,9 @@ from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import events_of
-from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.core import Source, base_name
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.reader.positions import lines_from
 
 _MAX_RESOURCES, _LINES_AFTER = 20, 60
 # Syslog may write a tab as #011.
@@ -18,10 +19,7 @@ def agents_listed_by_scheduler(data: ClusterData) -> dict[str, str]:
     reports = {event.resource: event for event in events_of(data, "operation-failed") if event.program == "pengine"}
     agents = {}
     for report in islice(reports.values(), _MAX_RESOURCES):
-        span = report.line, report.line + _LINES_AFTER
-        if data.quotes.ranges_needing_full_read(report.file, [span]):
-            continue
-        for line in data.quotes.line_range(report.file, *span):
+        for line in lines_from(data, Source(report.file, report.line), _LINES_AFTER):
             if listed := _LISTED.search(line.text):
                 agents[base_name(listed["resource"])] = listed["agent"].replace("::", ":")
     return agents

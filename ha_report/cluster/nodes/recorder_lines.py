@@ -10,9 +10,9 @@ from urllib.parse import unquote
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Source
-from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.files.recorder_format import COMMAND_MARK, END_MARK, VERSION
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.reader.input_texts import text_of
 from ha_report.times import microseconds
 
 _START = lazy_compile(r"(2\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3})Z ([a-z]+)(?= )")
@@ -70,10 +70,10 @@ def records_of(data: ClusterData, node: str | None) -> list[RecorderLine]:
     """Return the lines of a node in order of time; those of one look stay together."""
     records: list[RecorderLine] = []
     for file in data.recorder_files:
-        if file.node == node and (path := data.quotes.path_of(file.path)):
-            with suppress(OSError, *DECOMPRESSION_ERRORS), open_decompressed(path) as stream:
-                lines = (line.decode("utf-8", "replace") for line in stream)
-                records += parse_records(lines, file.path, data.clock_shifts.get(node or "", 0))
+        if file.node == node:
+            text = text_of(data, file.path)
+            lines = (line for page in text.pages for line in text.lines(page.numbers))
+            records += parse_records(lines, file.path, data.clock_shifts.get(node or "", 0))
     return sorted(records, key=_TIME)
 
 

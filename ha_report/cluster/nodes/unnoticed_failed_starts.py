@@ -14,7 +14,7 @@ from ha_report.cluster.nodes.unit_setup import Unit, programs_of_unit, unit_name
 from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_form import is_complaint, without_varying_numbers
-from ha_report.logs.reader.positions import lines_above
+from ha_report.logs.reader.positions import lines_upwards
 
 _FAILED_COMMAND = lazy_compile(r" ; ignore_errors=no ; .{0,200} ; code=exited ; status=([1-9]\d{0,2})\b")
 _LINES_BEFORE_RESULT = 200
@@ -106,7 +106,7 @@ def _output_of(data: ClusterData, resource: str, node: str, unit: str, start: Ev
     """Return what a unit's programs logged between systemd's "Starting" and the result of a start."""
     programs = {unit.removesuffix(".service"), *programs_of_unit(data, agent_of(data, resource))}
     output: list[Evidence] = []
-    for line in reversed(lines_above(data, Source(start.file, start.line), _LINES_BEFORE_RESULT)):
+    for line in lines_upwards(data, Source(start.file, start.line), _LINES_BEFORE_RESULT):
         fields = data.fields_of(line.text)
         if fields.program in programs:
             output.append(line)

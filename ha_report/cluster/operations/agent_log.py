@@ -7,7 +7,7 @@ from ha_report.cluster.event_lookups import events_about, timed_between
 from ha_report.cluster.model.core import Evidence, FailedOperation, Source, base_name
 from ha_report.cluster.time_tolerances import LOG_LAG, UNKNOWN_TIMEOUT
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.reader.positions import lines_above, lines_from
+from ha_report.logs.reader.positions import lines_from, lines_upwards
 
 _LINES_BEFORE = 400  # how far above the result the agent's lines are searched for
 _LEVEL_PREFIX = lazy_compile(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
@@ -33,7 +33,7 @@ def agent_lines_before_result(data: ClusterData, resource: str, result: Source) 
     """Return what the agent of `resource` logged before the line with the result, each text once, in order."""
     written_by_agent = re.compile(rf"\({re.escape(resource)}\)\[\d+\]: ")
     by_message: dict[str, Evidence] = {}
-    for line in (*lines_above(data, result, _LINES_BEFORE), *lines_from(data, result, 0)):
+    for line in reversed([*lines_from(data, result, 0), *lines_upwards(data, result, _LINES_BEFORE)]):
         if resource in line.text and written_by_agent.search(line.text) and (message := agent_line_message(line)):
             by_message.pop(message, None)
             by_message[message] = line

@@ -228,7 +228,7 @@ def _manual_run_output(data: ClusterData, last_lines: dict[str, int]) -> Iterato
     for result in results:
         if _MANUAL_RUN_RESULT.search(result.text) is None:
             continue
-        for line in lines_from(data, Source(result.file, result.line), _LINES_BEFORE)[1:]:
+        for line in lines_from(data, Source(result.file, result.line + 1), _LINES_BEFORE):
             if _END_OF_OUTPUT.search(line.text):
                 break
             if event := _event_from_output(result, _PRINTED_PREFIX.sub("", line.text), line.line):

@@ -1,35 +1,25 @@
-"""Finds the logs among the inputs, and opens each when it is first needed, with the offsets that the scanner has noted."""
+"""Finds the logs among the inputs, and opens each when it is first needed."""
 
-import shutil
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection
 from datetime import datetime, timezone
 from functools import cache, partial
-from itertools import accumulate, pairwise, takewhile
-from pathlib import Path
-from tempfile import gettempdir
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
-from ha_report.cluster.model.core import PARTLY_READ, Event, InputFile
+from ha_report.cluster.model.core import Event, InputFile
 from ha_report.cluster.time_tolerances import AROUND_WINDOW
-from ha_report.files.compression import is_compressed
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.service_log_paths import SERVICE_LOG_PATHS
 from ha_report.files.vendor_traces import is_vendor_trace, may_hold_traces
-from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH, LineOffsets
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.logs.reader.input_texts import readable_inputs, text_of, too_large_to_unpack
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE, LineTimes, overlaps
 from ha_report.logs.reader.text_file import (
     TextFile,
-    TextPage,
-    bytes_of_file,
-    page_in_memory,
-    pages_of,
-    unpacked_pages,
 )
 from ha_report.times import microseconds
 
-ALWAYS_UNPACKED_BYTES = 32 << 20  # of a compressed log; a larger one needs room in the temporary directory
 _KNOWN_LOG_PATH = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" in row.regex))
 _KNOWN_LOG_NAME = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" not in row.regex))
 _NAME_OF_A_LOG = lazy_compile(r"/(?:logs?|trace)/|(?:log|\.out|\.err|\.trc)(?:[.-]\d+)*(?:\.\w{2,3})?$")
@@ -61,7 +51,7 @@ class InputLog(NamedTuple):
 def input_logs(data: ClusterData) -> list[InputLog]:
     """Return the inputs that are logs, also those of programs that ha-report does not know."""
     logs = []
-    for entry, _ in _readable_inputs(data):
+    for entry, _ in readable_inputs(data):
         is_of_service = _may_be_service_log(entry.path)
         if is_known_log(entry) or is_of_service or _NAME_OF_A_LOG.search(entry.path):
             log = _input_log(data, entry)
@@ -74,20 +64,13 @@ def job_lists(data: ClusterData) -> list[InputLog]:
     """Return cron's own logs, and the collector's lists of jobs, whose lines are shortened copies."""
     return [
         _input_log(data, entry)
-        for entry, _ in _readable_inputs(data)
+        for entry, _ in readable_inputs(data)
         if entry.format == "system-jobs" or entry.path.rpartition("/")[2] in ("cron", "cron.log")
     ]
 
 
-def _readable_inputs(data: ClusterData) -> Iterator[tuple[InputFile, Path]]:
-    for entry in data.inputs:
-        path = data.quotes.path_of(entry.path)
-        if path is not None and (entry.skipped is None or entry.skipped.startswith(PARTLY_READ)):
-            yield entry, path
-
-
 def _input_log(data: ClusterData, entry: InputFile) -> InputLog:
-    is_packed, is_partial = data.quotes.is_compressed(entry.path), entry.path in _too_large_to_unpack(data)
+    is_packed, is_partial = data.quotes.is_compressed(entry.path), entry.path in too_large_to_unpack(data)
     writers = {entry.node, *(event.writer for event in _events_by_file(data)[entry.path])}
     if is_vendor_trace(entry.path):
         writers.clear()  # its storage may be shared
@@ -99,26 +82,6 @@ def _input_log(data: ClusterData, entry: InputFile) -> InputLog:
         is_partial=is_partial,
         is_of_services=_may_be_service_log(entry.path),
     )
-
-
-@per_cluster
-def _too_large_to_unpack(data: ClusterData) -> set[str]:
-    """Return the largest compressed logs, as far as they would fill over half of the free temporary space."""
-    packed = sorted(
-        (entry.bytes, entry.path)
-        for entry, path in _readable_inputs(data)
-        if entry.bytes > ALWAYS_UNPACKED_BYTES and is_compressed(path)
-    )
-    room = _free_temporary_bytes() // 2 if packed else 0
-    totals = accumulate(size for size, _ in packed)
-    return {name for (_, name), total in zip(packed, totals, strict=True) if total > room}
-
-
-def _free_temporary_bytes() -> int:
-    try:
-        return shutil.disk_usage(gettempdir()).free
-    except (OSError, AttributeError):  # not every platform can tell
-        return 0
 
 
 def _may_be_service_log(file: str) -> bool:
@@ -175,39 +138,3 @@ def _span_of(entry: InputFile) -> tuple[int, int] | None:
     if entry.first_time_us is None or entry.last_time_us is None:
         return None
     return entry.first_time_us - AROUND_WINDOW, entry.last_time_us + AROUND_WINDOW
-
-
-@per_cluster
-def _inputs_by_name(data: ClusterData) -> dict[str, InputFile]:
-    return {entry.path: entry for entry in data.inputs}
-
-
-@per_cluster
-def text_of(data: ClusterData, name: str) -> TextFile:
-    """Open an input, for the look-ups by time and by position.  One that cannot be read has no lines."""
-    entry, path = _inputs_by_name(data).get(name), data.quotes.path_of(name)
-    if entry is None or path is None:
-        return TextFile(name)
-    offsets = data.quotes.offsets_of(name)
-    file = TextFile(entry.path, entry.node, entry.format, line_map=data.line_maps.get(entry.path))
-    try:
-        if name in _too_large_to_unpack(data):
-            file.pages = [page_in_memory(first, text) for first, text in offsets.kept.chunks()]
-            file.remarks.append("only the lines around its events are read; set TMPDIR to a directory with more room")
-        elif offsets.checkpoints:
-            file.pages = list(_pages_between_checkpoints(path, offsets))
-            file.offsets = offsets
-        else:
-            file.pages = unpacked_pages(path) if is_compressed(path) else list(pages_of(path))
-    except OSError as error:
-        file.remarks.append(f"cannot be read again: {error.strerror}")
-    return file
-
-
-def _pages_between_checkpoints(path: Path, offsets: LineOffsets) -> Iterator[TextPage]:
-    read = bytes_of_file(path)
-    for (begin, before), (end, last) in pairwise(offsets.checkpoints):
-        if last > before:
-            yield TextPage(read, begin, end - begin, before + 1, last - before)
-    begin, before = offsets.checkpoints[-1]
-    yield from takewhile(lambda page: page.first <= offsets.total, pages_of(path, begin, before + 1))

@@ -10,7 +10,7 @@ from itertools import chain, dropwhile, islice
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
-from ha_report.logs.reader.input_logs import text_of
+from ha_report.logs.reader.input_texts import text_of
 from ha_report.logs.reader.sessions import is_session_line
 from ha_report.logs.reader.text_file import TextFile
 
@@ -18,18 +18,18 @@ _BATCH_LINES = 32
 _MAX_SKIPPED_LINES = 10_000
 
 
-def lines_above(data: ClusterData, source: Source, count: int) -> list[Evidence]:
-    """Return up to `count` lines before `source`, in the order of the file."""
+def lines_upwards(data: ClusterData, source: Source, count: int) -> Iterator[Evidence]:
+    """Yield up to `count` lines before `source`, the nearest first.  They are read as they are asked for."""
     file = text_of(data, source.file)
     batches = _batches_of(file, source.line - count - _MAX_SKIPPED_LINES, source.line - 1)
     lines = chain.from_iterable(reversed(_batch(file, index)) for index in reversed(batches))
-    return list(islice(dropwhile(lambda line: line.line >= source.line, lines), count))[::-1]
+    return islice(dropwhile(lambda line: line.line >= source.line, lines), count)
 
 
-def lines_from(data: ClusterData, source: Source, count: int) -> list[Evidence]:
-    """Return the line at `source`, and up to `count` lines after it."""
+def lines_from(data: ClusterData, source: Source, count: int) -> Iterator[Evidence]:
+    """Yield the line at `source`, and up to `count` lines after it.  They are read as they are asked for."""
     lines = _lines_until(text_of(data, source.file), source.line, source.line + count + _MAX_SKIPPED_LINES)
-    return list(islice(lines, count + 1))
+    return islice(lines, count + 1)
 
 
 def first_lines(data: ClusterData, name: str, count: int) -> list[Evidence]:
@@ -40,7 +40,7 @@ def first_lines(data: ClusterData, name: str, count: int) -> list[Evidence]:
 
 def last_lines(data: ClusterData, name: str, count: int) -> list[Evidence]:
     """Return up to `count` lines from the end of an input."""
-    return lines_above(data, Source(name, text_of(data, name).length + 1), count)
+    return list(lines_upwards(data, Source(name, text_of(data, name).length + 1), count))[::-1]
 
 
 def _lines_until(file: TextFile, first: int, last: int) -> Iterator[Evidence]:

@@ -72,5 +72,5 @@ def test_nodes_that_parted_because_one_stood_still_do_not_need_a_new_cable(tmp_p
             member.format("11:10", "node02", "node01", "member"),
         ],
     )
-    assert finding.title.endswith("10:10:53: node02 was frozen for 14.3 s")
+    assert finding.title.endswith("10:10:53: node02 was frozen for 14 s")
     assert finding.remedy[0].startswith("Find out why node02 was frozen")

@@ -5,7 +5,7 @@ import random
 import pytest
 
 from ha_report.cluster.cluster_data import Window
-from ha_report.logs.reader import input_logs
+from ha_report.logs.reader import input_texts
 from ha_report.logs.reader.merged_logs import log_reader, thorough_log_reader
 from ha_report.logs.reader.message import text_and_level
 from ha_report.logs.reader.routine import baseline
@@ -68,8 +68,8 @@ def test_a_compressed_log_is_unpacked_once(tmp_path):
 
 @pytest.mark.parametrize(("free_bytes", "found"), [(10**6, {"500", "990"}), (10**5, {"990"})])
 def test_a_large_compressed_log_is_read_whole_if_there_is_room(tmp_path, monkeypatch, free_bytes, found):
-    monkeypatch.setattr(input_logs, "ALWAYS_UNPACKED_BYTES", 1000)
-    monkeypatch.setattr(input_logs, "_free_temporary_bytes", lambda: free_bytes)
+    monkeypatch.setattr(input_texts, "ALWAYS_UNPACKED_BYTES", 1000)
+    monkeypatch.setattr(input_texts, "free_temporary_bytes", lambda: free_bytes)
     rows = [*started(0), *(line(second, f"shop[7]: {second}") for second in range(5, 1000)), failed(1000)]
     with logs(tmp_path, {"node01/syslog.1.gz": rows}) as data:
         assert {"500", "990"} & {*texts(log_reader(data).messages())} == found
