@@ -54,8 +54,10 @@ def _failed_resources(data: ClusterData, report: Report, told_facts: set[str]) -
     If no incident is told, all that failed count.
     """
     for finding in report.findings:
-        is_told = report.told is None or any(each.number == report.told for each in incidents_about(data, finding))
-        if finding.severity == "error" and (is_told or finding.claim.over_us is None):
+        incidents = incidents_about(data, finding)
+        is_told = report.told is None or any(each.number == report.told for each in incidents)
+        lasts = finding.claim.over_us is None and (not incidents or incidents[-1].lasts)
+        if finding.severity == "error" and (is_told or lasts):
             yield finding.resource
     for fact in facts_of(data, FactKind.DEVICE_TRIED):
         if fact.how == "failed" and (report.told is None or not told_facts.isdisjoint((fact.id, fact.follows))):
