@@ -222,7 +222,7 @@ def _ending(
     obstacles = obstacles_during(data, outage, (wait.begin_us, wait.end_us))
     lifted = next((fact for fact in obstacles if fact.span[1] <= wait.end_us + CLOCK_SKEW), None)
     if lifted and lifted.follows is None:
-        change = change_at(data, lifted.span[1])
+        change = change_at(data, lifted.span[1], lifted.detail)
         if change:
             return describe_start([change], clock)
         return describe_end([lifted], clock)

@@ -12,7 +12,7 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.lasting_facts import facts_at_end
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
-from ha_report.facts.of_changes_and_jobs import change_facts
+from ha_report.facts.of_changes_and_jobs import change_facts, change_of
 from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.planned_work import request_before
 from ha_report.incidents.trouble_pieces import onset_us
@@ -64,10 +64,12 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> l
     return [] if left else obstacles
 
 
-def change_at(data: ClusterData, time_us: int | None) -> Fact | None:
+def change_at(data: ClusterData, time_us: int | None, constraint: str | None = None) -> Fact | None:
     """Return the change of the configuration at the very time at which a standby or a ban began or ended."""
     changes = facts_during(data, (time_us, time_us), FactKind.CHANGED) if time_us else []
     exact = [fact for fact in changes if fact.how in CONFIGURATION_KINDS and fact.time_us == time_us]
+    if len(exact) > 1:  # one command can clear several bans
+        exact = [fact for fact in exact if change_of(data, fact).subject == constraint]
     return exact[0] if len(exact) == 1 else None
 
 
@@ -80,7 +82,7 @@ def _obstacle_statement(data: ClusterData, fact: Fact) -> Statement:
         return statement_of(Phrase("{node} was out of the cluster", node=fact.node), [fact])
     if fact.kind is FactKind.BANNED and fact.how == "failures":
         return statement_of(_failure_ban_text(data, fact), [fact])
-    if fact.follows is None and (change := change_at(data, fact.time_us)):
+    if fact.follows is None and (change := change_at(data, fact.time_us, fact.detail)):
         made = describe_start([change], time_formatter(data))
     else:
         made = describe_start([fact], time_formatter(data))

@@ -214,8 +214,6 @@ def _describe_ban(slots: Slots) -> Phrase:
 
 
 def _describe_ban_end(slots: Slots) -> Phrase:
-    if slots.fact.how != "constraint":  # its failures had kept it away
-        return Phrase("The cluster allowed {resources} back on {node|all nodes} {when|}", **slots.words)
     return Phrase("The ban of {resources} from {node|all nodes} ended {when|}", **slots.words)
 
 

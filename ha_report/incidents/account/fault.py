@@ -46,8 +46,8 @@ def onset_of(incident: Incident) -> list[Fact]:
 
 
 def _is_further_loss(loss: Fact, fact: Fact) -> bool:
-    """Say whether another node went down when the first was surely gone."""
-    is_other = fact.kind is FactKind.ABSENT and fact.node != loss.node
+    """Say whether another node went down when the first was surely gone, or the first did so again."""
+    is_other = fact.kind is FactKind.ABSENT and (fact.node != loss.node or fact.how == loss.how)
     return is_other and is_later(fact.begin.earliest_us, order_of(loss) + ROUNDING)
 
 

@@ -10,6 +10,7 @@ from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.time_bounds import Bounds, is_later
 from ha_report.incidents.account.commands import (
     confirming_command,
     constraint_of,
@@ -18,6 +19,7 @@ from ha_report.incidents.account.commands import (
     leaving_command,
 )
 from ha_report.incidents.account.model import AccountLink, LinkRole, end_link, in_vain, link_of
+from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
@@ -120,6 +122,11 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
     is_return = has_ended and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
     if is_return and (link := end_link(LinkRole.TRIGGER, [request])):
         return link
+    begin_us = incident.begin.latest_us
+    if request.kind is FactKind.ABSENT and not incident.is_planned and is_later(request.span[0] - ROUNDING, begin_us):
+        # A node stops its resources before it leaves, and only its departure is dated.
+        statement = statement_of(Phrase("{node} began to leave the cluster", node=request.node), [request])
+        return link_of(LinkRole.TRIGGER, Bounds(None, begin_us), statement, [request])
     change = change_at(data, request.time_us) or request
     return link_of(LinkRole.TRIGGER, request.begin, describe_start([change], None), [request])
 
@@ -127,9 +134,10 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
 def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) -> Iterator[AccountLink]:
     """Yield what ended the outage, the changes that prepared it, and the clean-ups."""
     ending = fact_with_id(data, course.ended_by.facts[0]) if course.ended_by else None
-    if ending:
-        yield from _ending_links(data, ending)
     main = incident.main_outage
+    if ending:
+        has_started = main is not None and any(run_after(data, fact) for fact in main.facts)
+        yield from _ending_links(data, ending, has_started=has_started)
     if course.obstacles and main and main.end and main.end.latest_us:
         for fact in _changes_before(data, incident, main.end.latest_us)[-_MAX_CHANGES:]:
             yield _action_link(data, LinkRole.REPAIR, [fact])
@@ -160,13 +168,14 @@ def _last_correction_us(data: ClusterData) -> int:
     return START_OF_TIME
 
 
-def _ending_links(data: ClusterData, ending: Fact) -> Iterator[AccountLink]:
+def _ending_links(data: ClusterData, ending: Fact, *, has_started: bool) -> Iterator[AccountLink]:
     is_action = ending.end == ending.begin
     is_lifted = ending.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) or ending.how == "constraint"
     role = LinkRole.REPAIR if is_action or is_lifted else LinkRole.RESPONSE
     if link := _action_link(data, role, [ending]) if is_action else end_link(role, [ending]):
         text = Phrase("{what}, which let the service start again", what=link.statement.text)
-        yield link._replace(statement=link.statement._replace(text=text), is_decisive=True)
+        statement = link.statement._replace(text=text) if has_started else link.statement
+        yield link._replace(statement=statement, is_decisive=True)
 
 
 def _fencing_repairs(data: ClusterData, incident: Incident) -> list[Fact]:

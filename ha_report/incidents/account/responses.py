@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of, facts_of_resource
@@ -154,10 +155,14 @@ def _runs_by_begin(data: ClusterData, kind: FactKind) -> dict[tuple[str | None, 
 
 
 def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
-    """Yield the last return of each node; if none was away, the end of the split, or else that of the broken links."""
+    """Yield the last return of each node, then the end of a split or of broken links that no such return implies."""
+    separations = [fact for fact in incident.facts if fact.kind in _SEPARATIONS]
+    if not separations:
+        return
     left_again = {fact.node: fact.span[0] for fact in incident.troubles if fact.kind is FactKind.FENCING_NOTIFIED}
+    told_us = START_OF_TIME
     for kind in _SEPARATIONS:
-        latest = {fact.node: fact for fact in incident.facts if fact.kind is kind}.values()
+        latest = {fact.node: fact for fact in separations if fact.kind is kind and fact.span[0] >= told_us}.values()
         ended = [fact for fact in latest if is_recovery(data, fact) and fact.span[1] > left_again.get(fact.node, 0)]
         for facts in group_similar(ended, by_end=True)[: None if kind is FactKind.ABSENT else 1]:
             if link := end_link(LinkRole.RESPONSE, facts):
@@ -165,8 +170,7 @@ def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
                 yield link._replace(
                     label=Phrase("{node} rejoined", node=link.node) if is_node else Phrase("Contact restored")
                 )
-        if ended:
-            return
+        told_us = max((fact.span[1] for fact in ended), default=told_us)
 
 
 def _boot_links(incident: Incident) -> Iterator[AccountLink]:

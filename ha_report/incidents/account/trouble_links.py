@@ -3,9 +3,10 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -40,9 +41,10 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
 
     def repeat_key(fact: Fact) -> tuple[object, ...]:
         owner = owners.get(fact.id)
-        return fact.kind, fact.resource or fact.node, fact.detail, fact.how, owner and cause_key(owner)
+        peers = fact.others if fact.kind is FactKind.LINK_DOWN else ()
+        return fact.kind, fact.resource or fact.node, peers, fact.detail, fact.how, owner and cause_key(owner)
 
-    groups = grouped(_later_troubles(incident, onset), repeat_key)
+    groups = grouped(_without_lesser_signs(list(_later_troubles(incident, onset))), repeat_key)
     if onset:
         repeats = groups.pop(repeat_key(onset[0]), [])
         yield explained_by(_fault_link(data, onset, repeats, fault), fault)
@@ -101,6 +103,19 @@ def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]
         is_implied = fact.how == Onset.UNKNOWN.value or (fact.how == Onset.LEFT.value and fact.node in fenced)
         if not (fact.id in first or is_fencing(fact) or is_implied or is_reset or _is_past_double_run(fact)):
             yield fact
+
+
+def _without_lesser_signs(troubles: Sequence[Fact]) -> Sequence[Fact]:
+    """Leave out the broken links that a split in the same moment stands for."""
+    splits = [fact for fact in troubles if fact.kind is FactKind.SPLIT]
+    if not splits:
+        return troubles
+    index = TimeIndex(splits, lambda split: (order_of(split) - CLOCK_SKEW, order_of(split) + CLOCK_SKEW))
+    return [
+        fact
+        for fact in troubles
+        if not (fact.kind is FactKind.LINK_DOWN and index.overlapping(order_of(fact), order_of(fact)))
+    ]
 
 
 def _later_links(data: ClusterData, incident: Incident, groups: Sequence[list[Fact]]) -> list[AccountLink]:

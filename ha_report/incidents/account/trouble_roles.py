@@ -32,6 +32,7 @@ class TroubleRoles:
             for outage in by_end
             for key in (outage.service, None)  # None: of any service
         }
+        self._first_failures = {fact.resource: fact for fact in reversed(incident.troubles)}
         results = (fact.span[1] for fact in incident.troubles if fact.kind in FENCING_RESULTS)
         self._fencing_settled_us = max(results, default=None)
 
@@ -50,7 +51,10 @@ class TroubleRoles:
         outage = self._last_outages.get(service.name if service else None)
         if outage and order_of(trouble) <= _end_us(outage):
             return LinkRole.AFTERMATH if _is_of_spare_copy(self._data, trouble, outage) else LinkRole.OBSTACLE
-        return LinkRole.OBSTACLE if service and _was_awaited(self._data, trouble) else LinkRole.AFTERMATH
+        if service and _was_awaited(self._data, trouble):
+            return LinkRole.OBSTACLE
+        is_first = self._first_failures.get(trouble.resource) is trouble
+        return LinkRole.FAULT if trouble.detail == "stop" and is_first else LinkRole.AFTERMATH
 
     def _is_reset(self, trouble: Fact) -> bool:
         """Say whether a node fell silent when it was due to be fenced.  Its own log may show no more of that."""

@@ -1,6 +1,6 @@
 """Lays the story out along the accounts: their links in their order, and the details between them by time."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
@@ -32,26 +32,24 @@ def ordered_boundaries(data: ClusterData, accounts: Iterable[Sequence[AccountLin
     for boundary in detail_boundaries(data):
         keys[boundary] = *_sort_key(data, boundary, failure_lines), 0
     for links in accounts:
-        last_us = last_rank = last_turn = 0
-        for boundary in _boundaries_of(data, links):
-            time_us, rank = _sort_key(data, boundary, failure_lines)
-            if time_us == last_us and (rank, 0) < (last_rank, last_turn):
-                last_turn += 1
-            else:
-                last_us, last_rank, last_turn = time_us, rank, 0
-            keys[boundary] = last_us, last_rank, last_turn
+        last_key = 0, 0, 0
+        for told in filter(None, (_boundaries_of(data, link) for link in links)):
+            time_us, rank = _sort_key(data, told[0], failure_lines)
+            last_us, last_rank, turn = last_key
+            last_key = (
+                (time_us, last_rank, turn + 1) if time_us == last_us and rank <= last_rank else (time_us, rank, 0)
+            )
+            keys |= dict.fromkeys(told, last_key)
     return sorted(keys, key=keys.__getitem__)
 
 
-def _boundaries_of(data: ClusterData, links: Sequence[AccountLink]) -> Iterator[FactBoundary]:
-    """Yield the events that links tell.  A state that was merely found is none, and changes get their steps later."""
-    for link in links:
-        if link.time.earliest_us is None or link.kind not in (END_STEP_KINDS if link.tells_end else _KIND_ORDER):
-            continue
-        for fact_id in link.statement.facts:
-            boundary = FactBoundary(fact_with_id(data, fact_id), link.tells_end)
-            if boundary.fact.kind is link.kind and boundary.time == link.time:
-                yield boundary
+def _boundaries_of(data: ClusterData, link: AccountLink) -> list[FactBoundary]:
+    """Return the events that a link tells.  A state that was merely found is none, and changes get their steps later."""
+    if link.time.earliest_us is None or link.kind not in (END_STEP_KINDS if link.tells_end else _KIND_ORDER):
+        return []
+    facts = (fact_with_id(data, fact_id) for fact_id in link.statement.facts)
+    boundaries = (FactBoundary(fact, link.tells_end) for fact in facts if fact.kind is link.kind)
+    return [boundary for boundary in boundaries if boundary.time == link.time]
 
 
 def _sort_key(

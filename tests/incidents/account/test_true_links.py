@@ -1,9 +1,12 @@
 """Links that are easily told at the wrong time, in the wrong role or twice."""
 
+from ha_report.content.incident_list.entries import incident_entries
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.course_model import PhaseKind
-from tests.support.all_cases import each_case
+from tests.support.all_cases import Diagnosed, each_case
+from tests.support.cluster_data import data_of
+from tests.support.paths import ROOT
 
 
 def links(case, role=None):
@@ -76,3 +79,43 @@ def test_the_fault_tells_the_daemon_that_its_title_names(case):
 def test_running_twice_is_no_response(case):
     assert FactKind.RAN_TWICE in [link.kind for link in links(case, LinkRole.AFTERMATH)]
     assert not links(case, LinkRole.RESPONSE)
+
+
+def recorded_account(seed, number=1):
+    folder = ROOT / f"tests/data/recorded/{seed}/in"
+    with data_of(folder) as data:
+        return incident_entries(data, Diagnosed(folder, data).findings)[number - 1].account
+
+
+def test_links_to_two_peers_are_not_one_link_that_failed_twice():
+    broken = [link for link in recorded_account(2066) if link.kind is FactKind.LINK_DOWN]
+    assert [len(link.statement.facts) for link in broken] == [1, 1]
+    assert all(link.statement.text.startswith("Link 1") for link in broken)  # link 0 went with the split
+
+
+def test_a_second_crash_of_a_node_is_counted():
+    assert "twice" in recorded_account(2068)[0].statement.text
+
+
+def test_a_shutdown_begins_before_the_stops_that_it_causes():
+    trigger, fault, *_ = recorded_account(24, 3)
+    assert trigger.kind is FactKind.ABSENT
+    assert trigger.time.latest_us <= fault.time.latest_us
+
+
+def test_a_repair_is_credited_only_with_a_start_that_the_files_show():
+    [repair] = (link for link in recorded_account(17) if link.role is LinkRole.REPAIR)
+    assert "start" not in repair.statement.text
+
+
+def test_a_split_after_the_return_of_a_node_has_its_own_end():
+    assert [link.kind for link in recorded_account(2063) if link.tells_end] == [FactKind.ABSENT, FactKind.SPLIT]
+
+
+def test_the_failed_stop_of_a_healthy_resource_is_a_further_fault():
+    assert [link.role for link in recorded_account(2101) if link.kind is FactKind.FAILED] == [LinkRole.FAULT]
+
+
+def test_bans_that_one_command_clears_are_each_told_once():
+    repairs = [link for link in recorded_account(10111, 2) if link.role is LinkRole.REPAIR]
+    assert [(link.kind, link.is_decisive) for link in repairs] == [(FactKind.CHANGED, True), (FactKind.CHANGED, False)]
