@@ -15,10 +15,10 @@ def first(folder, **logs):
 @pytest.mark.parametrize(
     ("stall", "length"),
     [
-        (NOT_SCHEDULED, "14.3 s"),
+        (NOT_SCHEDULED, "14 s"),
         (STALL.format("kernel: BUG: soft lockup - CPU#1 stuck for 67s! [events/1:23]"), "67 s"),
         (STALL.format("corosync[1200]:   [TOTEM ] Process pause detected for 9000 ms, flushing membership messages."), "9 s"),
-        (STALL.format("heartbeat: [1200]: WARN: Late heartbeat: Node node02: interval 67320 ms"), "67.3 s"),
+        (STALL.format("heartbeat: [1200]: WARN: Late heartbeat: Node node02: interval 67320 ms"), "67 s"),
     ],
 )  # fmt: skip
 def test_a_node_that_stood_still_took_a_healthy_one_for_lost(tmp_path, stall, length):
