@@ -5,8 +5,7 @@ import pytest
 from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 
-from reports.html.page import SCRIPTS
-from reports.html.page_story import LONGEST_STORY
+from reports.html.page import LONGEST_STORY, SCRIPTS
 from tests.browser.pages import found, lines, media, opened, resized, screen, seen
 from tests.reports.samples import SAMPLES
 
