@@ -233,6 +233,7 @@ COLLECTION_LAG = 30 * SECOND  # other files may be gathered this much later than
 
 APPROXIMATE_TIME = 10 * SECOND  # bounds this close are shown as one time, with "about"
 BRIEF_OUTAGE = 60 * SECOND  # the story mentions a shorter outage only with the start that ended it
+SHORTEST_AVAILABILITY_PERIOD = 24 * 3600 * SECOND  # a percentage of less time would mislead
 WIDEST_RANGE = 300 * SECOND  # if the bounds of a duration are further apart, only the minimum is shown
 
 # How far back the usual value of a measure is sought: sar samples every ten minutes, the recorder every two seconds.

@@ -6,6 +6,7 @@ import click
 
 from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ClusterData, Window
+from ha_report.cluster.time_tolerances import SHORTEST_AVAILABILITY_PERIOD
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
@@ -100,6 +101,7 @@ def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
         incidents=incident_entries(data, findings),
         planned=planned_entries(data),
         services=services,
+        is_short_period=period is not None and period[1] - period[0] < SHORTEST_AVAILABILITY_PERIOD,
         replication_gaps=tuple(gap_entries(data, findings)),
         notes=(*data.caveats, *notes),
     )

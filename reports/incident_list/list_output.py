@@ -8,7 +8,7 @@ from datetime import tzinfo
 from typing import NamedTuple
 
 from ha_report.history.time_bounds import within
-from ha_report.times import SECOND, TimeWord, local, utc
+from ha_report.times import TimeWord, local, utc
 from ha_report.translation import Phrase
 from ha_report.wording.times import length_text
 from reports.content.replication_data import GapEntry
@@ -23,7 +23,6 @@ from reports.text.formatting import window_text
 from reports.text.local_times import in_zone
 
 SCHEMA = "ha-report-list/1"
-_SHORTEST_AVAILABILITY_PERIOD = 24 * 3600 * SECOND  # a percentage of less would mislead
 
 
 class IncidentList(NamedTuple):
@@ -36,6 +35,7 @@ class IncidentList(NamedTuple):
     services: Sequence[ServiceAvailability] | None  # None without logs, or without pandas
     notes: tuple[str, ...]
     replication_gaps: tuple[GapEntry, ...] = ()
+    is_short_period: bool = False  # the table then has no availability
 
 
 def as_json(listing: IncidentList) -> str:
@@ -87,7 +87,7 @@ def lines(listing: IncidentList, terminal: Terminal, arguments: Sequence[str], *
         yield from terminal.heading(terminal.say("Totals for {period}", period=period))
         titles = Phrase("Service"), Phrase("Incidents"), Phrase("Downtime"), Phrase("Planned"), Phrase("Availability")
         totals = [titles, *map(_total_cells, listing.services)]
-        if listing.period[1] - listing.period[0] < _SHORTEST_AVAILABILITY_PERIOD:
+        if listing.is_short_period:
             totals = [row[:-1] for row in totals]
         yield from _table(totals, terminal, wraps=False)
         if any(service.has_unseen_time for service in listing.services):

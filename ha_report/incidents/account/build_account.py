@@ -142,7 +142,7 @@ def _obstacle_links(
             continue
         fact = fact_with_id(data, statement.facts[0])
         link = link_of(LinkRole.OBSTACLE, time, statement, [fact])
-        if not holds and fact.kind not in OUTAGES and is_later(fact.begin.earliest_us, time.time_us):
+        if not holds and fact.kind not in OUTAGES and is_later(fact.begin.earliest_us, time.time_us or END_OF_TIME):
             link = link._replace(time=fact.begin)
         if not holds and fact.kind is FactKind.BANNED and is_later(fact.time_us, fault_us):
             failed_us = fact_with_id(data, fact.follows).time_us if fact.follows else None

@@ -10,8 +10,8 @@ from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.facts.model import Fact, FactKind
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.story.model import END_STEP_KINDS, FactStep, start_step_kind
-from ha_report.incidents.story.order import ordered_boundaries
 from ha_report.incidents.story.selection import FactBoundary
+from ha_report.incidents.story.sequence import ordered_boundaries
 from ha_report.wording.failure_reasons import common_reason
 from ha_report.wording.statements import (
     describe_end,
