@@ -29,7 +29,7 @@ from ha_report.open_sources import (
 from ha_report.processes import cores
 from ha_report.times import local_zone
 from ha_report.translation import Phrase
-from parsers.logs.collector_noise import drop_crm_report_events
+from parsers.logs.collector_noise import drop_crm_report_events, drop_events_before_window
 from parsers.logs.parallel import OnRead, ignore_progress
 from parsers.logs.window import MIN_SIZE
 from parsers.read import ReadOptions, read
@@ -102,6 +102,7 @@ def read_cluster_data(
         )
         readings, window = _read_window(named_roots, zone, window, options)
         drop_crm_report_events(readings)
+        drop_events_before_window(readings)
         _annotate_archives(opened, is_only_folder, readings.inputs)
         for source in opened:
             readings.inputs += _refused_members(source, is_only_folder)

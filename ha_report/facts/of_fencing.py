@@ -23,7 +23,7 @@ from ha_report.cluster.time_tolerances import FENCE_DEVICE_TO_RESULT, NEW_MEMBER
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.of_nodes import absent_facts, id_of_absence
-from ha_report.history.absences import absence_at, absences
+from ha_report.history.absences import Onset, absence_at, absences
 from ha_report.history.final_status import last_status
 from ha_report.history.time_bounds import Bounds, at, last_of, within
 
@@ -164,6 +164,9 @@ def _time_of_success(data: ClusterData, fencing: Fencing) -> Bounds:
     answers = logged_about(data, fencing.node, since_us, fencing.end_us + ROUNDING, "fencing-device-result")
     if fencing.by_hand or any(map(device_worked, answers)) or not follows_new_membership(data, fencing.end_us):
         return at(fencing.end_us)
+    absence = absence_at(data, fencing.node, fencing.end_us)
+    if fencing.request is None and absence and absence.onset is Onset.LOST:
+        since_us = last_of(since_us, absence.begin.earliest_us)  # it was still a member then
     return within(since_us, fencing.end_us)
 
 

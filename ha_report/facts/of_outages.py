@@ -21,7 +21,7 @@ from ha_report.history.final_status import last_status
 from ha_report.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, resource_location
 from ha_report.history.model import PeriodCause, begin_order
 from ha_report.history.periods import history_of
-from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of
+from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of, meant_to_run_until
 from ha_report.history.time_bounds import (
     UNKNOWN_TIME,
     Bounds,
@@ -63,7 +63,8 @@ def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
         if continues and gap.kind == DISABLED:  # disabling what is down neither begins an outage nor ends one
             fact = fact._replace(begin=within(stopped.earliest_us, gap.begin_us))
         elif after and after.kind == DISABLED and runs.has_none_between(gap, after):
-            fact = fact._replace(end=Bounds(gap.end_us, after.end_us))
+            wanted_us = last_of(meant_to_run_until(data, gap), fact.begin.latest_us)
+            fact = fact._replace(end=Bounds(first_of(wanted_us, gap.end_us), after.end_us))
         for part in _split_at_unobserved(data, name, fact, stopped.latest_us):
             yield from _split_at_unanswered_start(data, name, part)
     yield from _outages_ended_by_status(data, name)

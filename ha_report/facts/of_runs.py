@@ -36,6 +36,7 @@ from ha_report.history.model import (
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import recorded_operation_times
 from ha_report.history.time_bounds import Bounds, first_of, is_same_or_later, last_of, within
+from ha_report.history.unanswered_stops import unanswered_stop_us
 from ha_report.history.unobserved_runs import unobserved_times
 from ha_report.times import MILLISECOND
 
@@ -173,6 +174,7 @@ def end_bounds(
             halt = absence.halt
             if period is following[0] and halt.earliest_us:
                 earliest_us = last_of(halt.earliest_us, last.begin_us)
+            earliest_us = unanswered_stop_us(data, last, earliest_us) or earliest_us
             return within(earliest_us, halt.latest_us or _found_stopped_us(following))
         if period.state in INACTIVE_STATES or (period.state in RUNNING_STATES and not has_role(period)):
             return within(earliest_us, stop_finished_us(data, period))

@@ -8,7 +8,8 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of
+from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about, events_of
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.departures import Departure
 from ha_report.cluster.operations.folded_failures import failures_at
@@ -24,6 +25,8 @@ from ha_report.history.model import (
     has_exact_begin,
 )
 from ha_report.history.transitions import origin_of
+
+_SCHEDULERS = ("pacemaker-schedulerd", "pengine")  # crm_simulate prints plans, too
 
 
 class LostResource(NamedTuple):
@@ -43,6 +46,27 @@ def lost_resources(data: ClusterData, departure: Departure, silent_us: int) -> I
             yield LostResource(
                 Observation(silent_us, plan.base_resource, departure.node, state, source, cause=PeriodCause.LOST_NODE)
             )
+
+
+def undisturbed_runs(data: ClusterData, results: Sequence[Observation]) -> Iterator[Observation]:
+    """Yield where the scheduler left a resource running of which the logs otherwise have only probes on other nodes.
+
+    Source: `rsc_action_default()` of lib/pacemaker/pcmk_output.c.  An unmanaged resource has "unmanaged" for its node.
+    """
+    if data.snapshots:
+        return
+    probed = {(result.resource, result.node) for result in results}
+    active = {result.resource for result in results if (result.operation, result.state) != ("monitor", State.STOPPED)}
+    for name in sorted({name for name, _ in probed} - active - multi_node_resources(data)):
+        plans = [
+            plan for plan in events_about(data, [name], "action-left", "action-planned") if plan.program in _SCHEDULERS
+        ]
+        left = next((plan for plan in plans if plan.kind == "action-left" and plan.resource == name), None)
+        if left is None or any(map(origin_of, plans)):
+            continue
+        role, _, node = left.value_text.partition(" ")
+        if role == "Started" and node not in ("", "unmanaged") and (name, node) not in probed:
+            yield Observation(left.time_us, name, node, State.RUNNING, Source(left.file, left.line), is_exact=False)
 
 
 def fenced_while_cut_off_us(departure: Departure, periods: Sequence[NodePeriod]) -> int | None:

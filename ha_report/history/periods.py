@@ -16,7 +16,7 @@ from ha_report.cluster.time_order import known_times, with_times
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.history.dc_and_modes import node_mode_spans
 from ha_report.history.disabled_periods import REMOVED, disabled_or_removed_spans
-from ha_report.history.earlier_runs import fenced_while_cut_off_us, lost_resources
+from ha_report.history.earlier_runs import fenced_while_cut_off_us, lost_resources, undisturbed_runs
 from ha_report.history.log_times import LogTimes
 from ha_report.history.model import Membership, NodePeriod, Observation, ResourcePeriod, Span
 from ha_report.history.nodes import node_periods
@@ -97,7 +97,7 @@ def _timed_evidence(
     all_statuses = statuses(data)
     last_us = max((status.order_us for status in all_statuses if not status.is_cib), default=END_OF_TIME)
     status_times = {status.snapshot.file: status.order_us for status in reversed(all_statuses)}  # for undated results
-    for result in results:
+    for result in (*results, *undisturbed_runs(data, results)):
         time_us = result.time_us
         if not time_us and result.source:
             time_us = status_times.get(result.source.file)

@@ -15,6 +15,7 @@ from ha_report.cluster.operations.return_codes import NO_RESULT_YET
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
 from ha_report.history.log_times import LogTimes
 from ha_report.history.model import Observation, PeriodCause, State
+from ha_report.history.unanswered_stops import stops_seen_by_systemd
 from ha_report.times import microseconds
 
 STATE_AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
@@ -70,6 +71,7 @@ def result_observations(data: ClusterData, times: LogTimes) -> list[Observation]
         *filter(led_to_stop, recorded),
         *map(observation_of, (*node_results, *confirmed)),
         *(_observation_of_unit_end(times, *ended) for ended in unit_exits_found_by_monitors(data, node_results)),
+        *stops_seen_by_systemd(data),
         *(failure for failure in recorded if not led_to_stop(failure)),
     ]
 
@@ -138,7 +140,8 @@ def _observation_of_event(event: Event, time_us: int | None, is_exact: bool) -> 
 def _observation_of_unit_end(times: LogTimes, monitor: Event, end: Event, end_us: int) -> Observation:
     """Return what a failed monitor shows, at the time at which systemd had seen the unit end."""
     earlier = monitor._replace(time_us=end_us)
-    return _observation_of_event(earlier, *times.time_of(earlier))._replace(source=Source(end.file, end.line))
+    observation = _observation_of_event(earlier, *times.time_of(earlier))
+    return observation._replace(source=Source(end.file, end.line), cause=PeriodCause.FAILURE)
 
 
 def _observation_of_record(data: ClusterData, failed: FailedOperation) -> Observation:

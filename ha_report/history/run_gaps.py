@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
-from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_about
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.cluster.time_tolerances import PROMPT_START, RESTART_PAUSE
@@ -23,9 +23,12 @@ from ha_report.history.model import (
 )
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
+from ha_report.history.statuses import statuses
+from ha_report.history.time_bounds import last_of
 from ha_report.history.unobserved_runs import is_observed
 
 DOWN, UNSURE = "down", "unsure"
+_STARTS = ("start", "Start", "Recover", "Move", "Restart")  # the operation, and the plans that include it
 
 
 class RunGap(NamedTuple):
@@ -43,6 +46,22 @@ class RunGap(NamedTuple):
 def gaps_of(data: ClusterData, resource: str) -> list[RunGap]:
     """Return the gaps of a service in order, including those of zero length in logs with whole seconds."""
     return _gaps_by_resource(data).get(resource, [])
+
+
+def meant_to_run_until(data: ClusterData, gap: RunGap) -> int | None:
+    """Return until when a resource was surely meant to run, in a gap that ends with its being disabled.
+
+    A system log lacks that change, which may have come at any time after the last attempt to start the resource.
+    """
+    name, end_us = gap.resource, gap.end_us
+    spans = history_of(data).disabled_spans[name]
+    if end_us is None or all(span.is_exact for span in spans if span.begin_us == end_us):
+        return end_us
+    lines = events_about(data, [name], "action-planned", "action-requested", "operation-requested")
+    starts = (line.time_us for line in between(lines, gap.begin_us, end_us) if line.operation in _STARTS)
+    failures = (period.begin_us for period in _failed_starts(data, name).overlapping(gap.begin_us, end_us))
+    enabled = (cib.time_us for cib in statuses(data) if cib.is_cib and cib.time_us and cib.time_us < end_us)
+    return last_of(gap.begin_us, *starts, *failures, *enabled)
 
 
 def is_superseded(data: ClusterData, resource: str, time_us: int) -> bool:

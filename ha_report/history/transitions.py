@@ -1,14 +1,14 @@
 """Reads Pacemaker's own record of why it stopped a resource: the scheduler's plan, and what aborted the transition before.
 
 A plan is repeated after each abort until it is carried out, so the first of a row counts.  Only the detail log has the
-aborts of an idle cluster.
+aborts of an idle cluster.  The controller discards a plan whose input has changed meanwhile, so the next has its reasons.
 """
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import TimeIndex, between, results_of, timed_events_of
+from ha_report.cluster.event_lookups import TimeIndex, between, events_about, timed_events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, base_name
 from ha_report.cluster.model.timed_event import TimedEvent
@@ -20,7 +20,15 @@ _PROMOTED_ROLES = ("Promoted", "Master")
 _ROLES = (*_PROMOTED_ROLES, "Unpromoted", "Slave", "Started", "Stopped")
 _CONFIGURATION_CHANGES = ("Configuration change", "Non-status change")
 _OPERATION = lazy_compile(r"(?:operation )?(?P<resource>\S+)_(?:monitor|asyncmon|start|stop|promote|demote)_\d+ ")
-_KINDS = ("transition-aborted", "action-planned", "transition-calculated", "action-requested", "dc-takeover")
+_KINDS = (
+    "transition-aborted",
+    "action-planned",
+    "transition-calculated",
+    "transition-ended",
+    "action-requested",
+    "dc-takeover",
+)
+_PLAN_TAKEN_UP = ("action-requested", "transition-ended", "dc-takeover")
 _MAX_ABORTS = 50  # bounds the work for a log that lacks the ends of the scheduler's runs
 
 
@@ -60,7 +68,8 @@ def decision_to_stop(data: ClusterData, resource: str | None, time_us: int | Non
     if resource is None or time_us is None or resource not in _decisions(data):
         return None
     since_us = time_us - LONGEST_STOP
-    for result in between(results_of(data, resource), since_us, time_us - ROUNDING):
+    results = events_about(data, [resource], "operation-result", "action-confirmed")
+    for result in between(results, since_us, time_us - ROUNDING):
         if result.operation == "start" and result.time_us:
             since_us = result.time_us
     decisions = _decisions(data)[resource].overlapping(since_us, time_us)
@@ -82,10 +91,15 @@ def _decisions_in(log: Sequence[TimedEvent]) -> Iterator[StopDecision]:
     aborts: list[TimedEvent] = []
     previous: dict[str, StopDecision] = {}
     current: dict[str, StopDecision] = {}
+    pending_aborts: list[TimedEvent] = []  # behind a plan that has not begun to run
+    calculated_us = 0
     for event in sorted(log, key=lambda event: event.line):
+        if event.kind in _PLAN_TAKEN_UP or event.time_us > calculated_us + ROUNDING:
+            pending_aborts = []
         if event.kind == "transition-aborted":
             aborts = [*aborts[-_MAX_ABORTS:], event]
         elif event.kind == "transition-calculated":
+            pending_aborts, calculated_us = [*pending_aborts, *aborts][-_MAX_ABORTS:], event.time_us
             aborts, previous, current = [], current, {}
         elif event.kind == "dc-takeover":
             aborts, previous, current = [], {}, {}
@@ -93,6 +107,6 @@ def _decisions_in(log: Sequence[TimedEvent]) -> Iterator[StopDecision]:
             if event.operation in ("stop", "start"):
                 previous.pop(event.base_resource, None)
         elif event.operation in STOPPING_ACTIONS:
-            first = previous.get(event.base_resource) or StopDecision(event, event.time_us, tuple(aborts))
+            first = previous.get(event.base_resource) or StopDecision(event, event.time_us, (*pending_aborts, *aborts))
             current[event.base_resource] = first._replace(plan=event)
             yield current[event.base_resource]

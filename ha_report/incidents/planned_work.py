@@ -45,7 +45,7 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
     """
     if shutdown := _shutdowns_by_outage(data).get(stop.id):
         return _standby_behind(data, stop) or shutdown
-    if aborting_failure(data, stop):
+    if stop.how not in INTENDED_DOWNTIME and aborting_failure(data, stop):
         return None
     if change := aborting_change(data, stop):
         first_us = last_us = order_of(change)

@@ -140,7 +140,7 @@ def _loss_after_last_record(data: ClusterData, facts: Sequence[Fact]) -> Bounds 
     The other parts ran until then, so the outage does not reach back to that part's last record.
     """
     first, *others = facts
-    logs_begin_us = data.window_us[0]
+    logs_begin_us = data.gathered_since_us
     if first.kind is not FactKind.UNSEEN or not others or logs_begin_us is None:
         return None
     lost = others[0]

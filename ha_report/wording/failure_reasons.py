@@ -1,15 +1,18 @@
-"""Finds the reason that an agent gave for a failure, for sentences that quote it."""
+"""Finds the reason that an agent or systemd gave for a failure, for sentences that quote it."""
 
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.nodes.ended_units import exit_since_last_monitor
 from ha_report.cluster.operations.failure_wording import reported_reason
 from ha_report.cluster.operations.folded_failures import agent_message, lines_of_agent
 from ha_report.cluster.operations.model import Failure
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.translation import Phrase
 
+_SIGNAL = lazy_compile(r"(?:killed|dumped), status=\d+/([A-Z][A-Z\d]+)")
 _USAGE = lazy_compile(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
 
 
@@ -19,6 +22,17 @@ def common_reason(data: ClusterData, facts: Sequence[Fact]) -> str | None:
         return None
     reasons = {_reason(data, _failures_by_id(data)[fact.id]) for fact in facts}
     return reasons.pop() if len(reasons) == 1 else None
+
+
+def with_fatal_signal(data: ClusterData, text: Phrase, failure: Fact) -> Phrase:
+    """Add to the sentence on a single failed monitor the signal that had ended its systemd unit, if any had."""
+    is_found_stopped = (failure.how, failure.detail, failure.occurrences) == ("not running", "monitor", 1)
+    if not (is_found_stopped and failure.resource and failure.time_us):
+        return text
+    end = exit_since_last_monitor(data, failure.resource, failure.node, failure.time_us)
+    if end is None or (signal := _SIGNAL.fullmatch(end.reason_text)) is None:
+        return text
+    return Phrase("{what}: its process had been killed by {signal}", what=text, signal=f"SIG{signal[1]}")
 
 
 def _reason(data: ClusterData, failure: Failure) -> str | None:

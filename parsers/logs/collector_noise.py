@@ -1,20 +1,21 @@
-"""Finds log lines that other collectors caused and that are not part of the incident.
+"""Finds log lines that collectors caused or added, and that are not part of the incident.
 
 tools/report.collector.in of Pacemaker logs a marker; a bundle of 1.1.19 shows a second pacemakerd after it.
 """
 
 from bisect import bisect_left, bisect_right, insort
 from collections import Counter, defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from contextlib import suppress
 from itertools import islice
 from pathlib import Path
 
 from ha_report.cluster.cluster_data import Readings
-from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.core import Event, OcfRc, Source
 from ha_report.cluster.time_tolerances import ONE_GATHERING
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 
 # Commands that print messages of the incident, often without a time.
 _MESSAGE_COMMAND = lazy_compile(rb"dmesg|journalctl|blackbox|crm_verify|crm_mon|crm status|dlm_tool")
@@ -51,6 +52,40 @@ def drop_crm_report_events(readings: Readings) -> None:
         for event in readings.events
         if event.kind == _MARKER_KIND or _follows_marker(marker_times[event.writer], event)
     }
+    _drop(readings, noise)
+
+
+def drop_events_before_window(readings: Readings) -> None:
+    """Remove the lines on resources and peers from before a bundle's window, which only the tails of earlier boots have.
+
+    A tail is gathered to show how its machine went down.  Of any older incident, it has only one node's fragments.
+    """
+    logs = [entry for entry in readings.inputs if entry.is_log and entry.path in readings.gathered]
+    tails = {entry.path for entry in logs if entry.path.endswith("boot_ends.txt")}
+    windowed = (entry for entry in logs if entry.path not in tails and not entry.path.endswith(SERVICE_LOGS_FILE))
+    begin_us = min((entry.first_time_us for entry in windowed if entry.first_time_us), default=None)
+    if not tails or begin_us is None:
+        return
+    early = [event for event in readings.events if event.file in tails and event.time_us and event.time_us < begin_us]
+    noise = {event for event in early if event.resource or event.node not in (None, event.writer)}
+    noise -= _starts_of_lasting_runs(early)
+    sources = {Source(event.file, event.line) for event in noise}
+    readings.records = [record for record in readings.records if record.source not in sources]
+    _drop(readings, noise)
+
+
+def _starts_of_lasting_runs(events: Iterable[Event]) -> set[Event]:
+    """Return the results that show what was still running after `events`, and in which role."""
+    runs: dict[tuple[str, str | None], list[Event]] = defaultdict(list)
+    for event in (event for event in events if event.kind == "operation-result" and event.rc is not None):
+        if event.operation in ("stop", "demote") or event.rc not in (OcfRc.OK, OcfRc.RUNNING_PROMOTED):
+            runs[event.file, event.resource].clear()
+        else:
+            runs[event.file, event.resource].append(event)
+    return {event for run in runs.values() for event in run}
+
+
+def _drop(readings: Readings, noise: set[Event]) -> None:
     readings.events = [event for event in readings.events if event not in noise]
     counts = Counter(event.file for event in noise)
     for entry in readings.inputs:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import agent_of, configured_resources, machine_facts
+from ha_report.cluster.config.lookups import agent_of, configured_resources, machine_facts, resource_of
 from ha_report.cluster.event_lookups import (
     MAX_TEXT_LENGTH,
     START_OF_TIME,
@@ -16,8 +16,9 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.time_tolerances import ONE_SCHEDULER_RUN, UNIT_REPORTED
+from ha_report.cluster.time_tolerances import MONITOR_RUN, ONE_SCHEDULER_RUN, UNIT_REPORTED
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.times import MILLISECOND
 
 _UNIT = lazy_compile(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
 _CLUSTER_UNITS = lazy_compile(
@@ -76,12 +77,24 @@ def unit_exits_found_by_monitors(data: ClusterData, results: Iterable[Event]) ->
             )
             if end := next((end for end in unit_ends if end.kind == "unit-failed" or end.time_us > good_us), None):
                 yield result, end, max(end.time_us, good_us + 1)
-        elif (
-            is_found_stopped
-            and not previous
-            and (end := unmonitored_exit(data, result.base_resource, result.node, result.time_us))
-        ):
-            yield result, end, end.time_us
+        elif is_found_stopped and not previous:
+            monitor = result.base_resource, result.node, result.time_us
+            if end := unmonitored_exit(data, *monitor) or exit_since_last_monitor(data, *monitor):
+                yield result, end, end.time_us
+
+
+def exit_since_last_monitor(data: ClusterData, resource: str, node: str | None, failed_us: int) -> TimedEvent | None:
+    """Return the last exit of a resource's unit within one interval before a failed monitor."""
+    unit = unit_name(agent_of(data, resource))
+    configured = resource_of(data, resource) if unit else None
+    if configured is None or node is None:
+        return None
+    interval_ms = max((row.interval_ms or 0 for row in configured.operations if row.name == "monitor"), default=0)
+    since_us = failed_us - interval_ms * MILLISECOND - MONITOR_RUN
+    lines = timed_between(_operation_lines(data, resource, node), since_us, failed_us)
+    since_us = max([since_us, *(line.time_us - UNIT_REPORTED for line in lines if line.operation == "start")])
+    ends = logged_by(data, node, since_us, failed_us, "unit-failed")
+    return next((end for end in reversed(ends) if unit_name(f"systemd:{end.value}") == unit), None)
 
 
 def unmonitored_exit(data: ClusterData, resource: str, node: str | None, failed_us: int) -> TimedEvent | None:

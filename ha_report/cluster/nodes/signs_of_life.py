@@ -59,10 +59,14 @@ def silent_since(data: ClusterData, departure: Departure) -> int:
 
 
 def in_ring_until(data: ClusterData, departure: Departure) -> int | None:
-    """Return a time at which a lost node still passed the token on, if another one logged how long it had waited for it."""
+    """Return a time at which a lost node still passed the token on, if another one logged how long it had waited for it.
+
+    A warning shows that much even if no timeout follows, as when another node was the first to give the token up.
+    """
+    warnings = [events[0] for events in _token_waits(data, departure)]
     times = [
         event.time_us - round(int(match[1] or match[2]) * MILLISECOND * TOKEN_HOLD_FACTOR)
-        for event in _missing_tokens(data, departure)
+        for event in _missing_tokens(data, departure) or warnings
         if (match := _TOKEN_WAIT.search(event.text))
     ]
     return min(times, default=None)
@@ -85,6 +89,12 @@ def _lost_links(data: ClusterData, departure: Departure) -> list[TimedEvent]:
 
 
 def _missing_tokens(data: ClusterData, departure: Departure) -> list[TimedEvent]:
+    """Return the lines of the waits for the token that ended in a timeout."""
+    timed_out = (events for events in _token_waits(data, departure) if "processor failed" in events[-1].text)
+    return [event for events in timed_out for event in _without_stale_warning(events)]
+
+
+def _token_waits(data: ClusterData, departure: Departure) -> list[list[TimedEvent]]:
     """Return the lines about the lost token since the last membership: each node's last warning and timeout."""
     waiting: dict[str | None, list[TimedEvent]] = {}
     for event in _observer_events_before_loss(data, departure, "token-lost", "membership"):
@@ -95,12 +105,7 @@ def _missing_tokens(data: ClusterData, departure: Departure) -> list[TimedEvent]
             waiting[event.writer] = [event]
         elif "processor failed" in event.text:
             waiting.setdefault(event.writer, []).append(event)
-    return [
-        event
-        for events in waiting.values()
-        if "processor failed" in events[-1].text
-        for event in _without_stale_warning(events)
-    ]
+    return list(waiting.values())
 
 
 def _without_stale_warning(events: list[TimedEvent]) -> list[TimedEvent]:

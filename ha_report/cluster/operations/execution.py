@@ -42,6 +42,14 @@ def record_rank(record: OperationRecord) -> tuple[int, int, bool, int]:
     return REPORTER_RANK[record.reported_by], time_us // SECOND, time_us % SECOND == 0, time_us
 
 
+def _time_rank(record: OperationRecord) -> tuple[int, ...]:
+    """Rank the time of a record.  The DC logs when an action failed; a status has only the second in which it began."""
+    is_result = record.reported_by == "controller" or (
+        record.reported_by == "transition" and record.operation != "monitor"
+    )
+    return not is_result, *record_rank(record)
+
+
 class Execution:
     """The records that seem to report one execution."""
 
@@ -52,7 +60,7 @@ class Execution:
         self.time_us: int | None = None  # when the operation failed, by its most reliable reporter
         self.sort_key = 0, -number  # by time, then in reverse order of creation
         self.has_time = False  # at least one record has a time
-        self._best_rank = len(REPORTER_RANK), 0, False, 0
+        self._best_rank: tuple[int, ...] = True, len(REPORTER_RANK)
         self._names: set[str] = set()
         self._moments: set[str] = set()
         self._intervals: set[int] = set()
@@ -81,7 +89,7 @@ class Execution:
             self._add_time(record, record.time_us)
 
     def _add_time(self, record: OperationRecord, time_us: int) -> None:
-        rank, self.has_time = record_rank(record), True
+        rank, self.has_time = _time_rank(record), True
         if record.reported_by != "agent" and rank < self._best_rank:
             self._best_rank, self.time_us, self.sort_key = rank, time_us, (time_us, -self.number)
         reporter = _reporter_key(record)

@@ -6,7 +6,7 @@ agents also print errors in probes and in runs that succeed.
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     any_between,
     between,
@@ -40,7 +40,8 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
     unfinished = _unanswered_requests(results)
     recorded = failed_by_resource(data)
     lines = (event for event in events_of(data, *_FAILURE_SIGNS) if event.resource and _is_failure_sign(event))
-    for run in _group_into_runs(event for event in lines if event.base_resource not in recorded):
+    unrecorded = (event for event in lines if event.base_resource not in recorded or _is_peers_stop(data, event))
+    for run in _group_into_runs(unrecorded):
         name, node = _resource_and_node(run)
         timed_out = node not in nodes_with_results and any(event.kind == "agent-timeout" for event in run)
         if (
@@ -51,6 +52,18 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
             or _is_recovered_monitor(data, run)
         ):
             yield _operation_from_lines(data, run)
+
+
+def _is_peers_stop(data: ClusterData, line: Event) -> bool:
+    """Say whether a line counts a failed stop on a peer that has no records.  Without it, the reset looks like a crash."""
+    if not _raises_fail_count(line) or line.operation != "stop" or line.node in (None, line.writer):
+        return False
+    return _failed_nodes(data, line.base_resource).isdisjoint((line.node, None)) and not is_replayed_count(data, line)
+
+
+@per_cluster
+def _failed_nodes(data: ClusterData, resource: str) -> set[str | None]:
+    return {failed.node for failed in failed_by_resource(data)[resource]}
 
 
 def has_result(data: ClusterData, operation: FailedOperation) -> bool:

@@ -18,7 +18,7 @@ from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
-from ha_report.wording.phrases import listed
+from ha_report.wording.phrases import abbreviated_list, listed
 from ha_report.wording.statements import (
     describe_recurrence,
     describe_start,
@@ -78,10 +78,15 @@ def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
 
 def _quorum_links(incident: Incident) -> Iterator[AccountLink]:
     """Yield a past loss of quorum, if it made nodes stop their services."""
-    causes = {fact.follows for outage in incident.outages for fact in outage.facts}
+    causes = grouped((fact for outage in incident.outages for fact in outage.facts), lambda fact: fact.follows)
     for fact in incident.facts:
         if fact.kind is FactKind.NO_QUORUM and not fact.lasts and fact.id in causes and fact not in incident.troubles:
-            yield link_of(LinkRole.RESPONSE, fact.begin, describe_start([fact], None), [fact])
+            statement = describe_start([fact], None)
+            stops = (stop for stop in causes[fact.id] if stop.kind is FactKind.DOWN and stop.node in fact.others)
+            if names := [*dict.fromkeys(str(stop.resource) for stop in stops)]:
+                text = Phrase("{what}, and stopped {resources}", what=statement.text, resources=abbreviated_list(names))
+                statement = statement._replace(text=text)
+            yield link_of(LinkRole.RESPONSE, fact.begin, statement, [fact])
 
 
 def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str | None, Fact]) -> AccountLink | None:

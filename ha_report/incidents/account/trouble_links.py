@@ -26,6 +26,7 @@ from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding, Topic
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
+from ha_report.wording.failure_reasons import with_fatal_signal
 from ha_report.wording.labels import OTHER_LABEL
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar
@@ -144,6 +145,8 @@ def _fault_link(
         if facts[0].kind not in (FactKind.LINK_DOWN, first[0].kind) and facts[0].how not in _IMPLIED_ABSENCES
     ]
     text = link.statement.text
+    if len(first) == 1 and not repeats:
+        text = with_fatal_signal(data, text, first[0])
     if first[0].kind is FactKind.PING_LOST and not repeats:
         nodes = sorted({str(fact.node) for fact in onset if fact.kind is FactKind.PING_LOST})
         if len(nodes) > 1:

@@ -48,3 +48,19 @@ def test_an_old_line_of_a_service_does_not_lengthen_the_period_without_failures(
 def test_the_tail_of_an_earlier_boot_does_not_prove_that_a_service_ran_nowhere_else():
     [incident] = json.loads(run("list", "slow-stop-fence", "--format", "json"))["incidents"]
     assert "passdb could not stop" in incident["title"]
+
+
+def test_a_failure_before_the_collected_window_is_no_incident():
+    [incident] = json.loads(run("list", "fence-disabled", "--format", "json"))["incidents"]
+    assert "node01 went silent" in incident["title"]
+
+
+def test_a_stop_for_lack_of_quorum_is_told_although_the_fencing_came_before_its_result():
+    assert any("node02 lost quorum, and stopped snowgun" in link for link in links("wrong-interface", "response"))
+    [service] = json.loads(run("list", "wrong-interface", "--format", "json"))["incidents"][0]["services"]
+    assert service["seconds"]["least"] == pytest.approx(7.5, abs=0.1)  # from systemd's line to the next start
+
+
+def test_the_crash_is_told_although_the_headline_is_about_the_failed_starts():
+    [fault] = links("tidy-up-crash", "fault")
+    assert "killed by SIGSEGV" in fault
