@@ -10,9 +10,10 @@ from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incidents.account.fault import fault_finding
 from ha_report.incidents.their_findings import findings_by_number, incidents_about
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Aspect, Finding, Part, Topic
 from ha_report.results.trouble_evidence import Clue, TroubleEvidence
-from ha_report.troubles.by_fact import trouble_with_id
+from ha_report.troubles.decided import trouble_of_finding
+from ha_report.troubles.model import Trouble, TroubleKind
 
 _CLUES_FOR_SETTLED_CAUSE = 3
 _MINOR_CLUES = 2  # of a part
@@ -27,12 +28,22 @@ def with_evidence(data: ClusterData, findings: Sequence[Finding], most: int | No
     fault = _fault_behind_first(data, findings) if most else None
     for index, finding in enumerate(findings):
         is_shown = most is None or index < most or finding is fault
-        if not is_shown or finding.observed or finding.claim.trouble_id is None:
+        if not is_shown or finding.observed:
             continue
-        trouble = trouble_with_id(data, finding.claim.trouble_id)
+        trouble = shown_trouble(data, finding)
         if trouble and (evidence := evidence_on(data, trouble).clues):
             completed[index] = finding._replace(observed=_with_places(finding, evidence))
     return completed
+
+
+def shown_trouble(data: ClusterData, finding: Finding) -> Trouble | None:
+    """Return the trouble of a finding, unless its own lines say it all: a lone message, a warning, a Heartbeat script."""
+    trouble = trouble_of_finding(data, finding)
+    if trouble is None or trouble.kind is TroubleKind.MESSAGE:
+        return None
+    is_warning = finding.claim.topic is Topic.MESSAGE and finding.severity != "error"
+    is_script = trouble.kind is TroubleKind.OPERATION and trouble.failure is None
+    return None if is_warning or is_script else trouble
 
 
 def _fault_behind_first(data: ClusterData, findings: Sequence[Finding]) -> Finding | None:

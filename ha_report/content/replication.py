@@ -8,6 +8,7 @@ from ha_report.copies.gaps import gaps_in_window
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copy_history
 from ha_report.results.finding import Finding
+from ha_report.troubles.from_replicas import trouble_of_gap
 from ha_report.wording.copy_sentences import gap_clause, witness_words
 from reports.content.replication_data import CopyPeriod, GapEntry
 
@@ -34,7 +35,7 @@ def gap_entries(data: ClusterData, findings: Sequence[Finding]) -> Iterator[GapE
     """Yield the gaps, each with the title of its finding if it has one."""
     by_trouble = {finding.claim.trouble_id: finding for finding in findings}
     for gap in gaps_in_window(data):
-        finding = by_trouble.get(gap.id)
+        finding = by_trouble.get(trouble_of_gap(data, gap).id)
         yield GapEntry(
             resource=gap.resource,
             node=gap.copy.node,

@@ -1,17 +1,17 @@
 """Finds the resources and nodes that a claim affects, and the failed operations that it explains."""
 
-from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 
-from ha_report.cluster.cluster_data import ClusterData, per_window
-from ha_report.cluster.model.core import Source, base_name
-from ha_report.cluster.nodes.departures import quotes_node_loss
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.fencing import fencings
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.operations.model import Failure
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import with_effects
-from ha_report.facts.model import FactKind
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_failures import failed_facts
+from ha_report.history.absences import Onset
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import PeriodCause
 from ha_report.history.periods import history_of
@@ -24,6 +24,12 @@ def affected_resources(data: ClusterData, finding: Finding) -> frozenset[str]:
     names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name}
     if finding.claim.topic in (Topic.LOST_NODE, Topic.FENCING) and finding.node is not None:
         names |= _resources_lost_with(data, finding.node)
+    return with_dependents(data, names)
+
+
+def with_dependents(data: ClusterData, resources: Iterable[str]) -> frozenset[str]:
+    """Return resources together with those that wait for them."""
+    names = set(map(base_name, resources))
     return frozenset(names | {waiting.dependent for name in names for waiting in waiting_for(data, name)})
 
 
@@ -44,7 +50,9 @@ def affected_nodes(data: ClusterData, finding: Finding) -> frozenset[str]:
 
 def involves_node_loss(data: ClusterData, finding: Finding) -> bool:
     """Say whether a claim is about the loss of a node, or a fencing followed from the facts that it explains."""
-    if quotes_node_loss(data, finding):
+    claim = finding.claim
+    context = () if claim.topic is Topic.MESSAGE else claim.placed_by  # a daemon may only complain of the loss
+    if any(_is_node_loss(fact_with_id(data, fact_id)) for fact_id in (*claim.facts, *context)):
         return True
     if not fencings(data):
         return False
@@ -52,36 +60,23 @@ def involves_node_loss(data: ClusterData, finding: Finding) -> bool:
     return any(fact.kind is FactKind.FENCED for fact in with_effects(data, causes))
 
 
-def failures_of_each(data: ClusterData, findings: Iterable[Finding]) -> list[frozenset[int]]:
-    """Return the indexes of the failures that each finding explains.
-
-    An error explains a failure if it quotes one of its lines.
-    """
-    by_line = _failures_by_line(data)
-    explained = []
-    for finding in findings:
-        numbers: set[int] = set()
-        # The last line of a lost node can be a failure, which the loss does not explain.
-        if finding.severity == "error" and (finding.resource or finding.claim.topic is not Topic.LOST_NODE):
-            for line in finding.evidence:
-                numbers.update(by_line.get(Source(line.file, line.line), ()))
-        explained.append(frozenset(numbers))
-    return explained
+def _is_node_loss(fact: Fact) -> bool:
+    if fact.kind is FactKind.ABSENT:
+        return fact.how not in (Onset.REQUEST.value, Onset.LEFT.value, Onset.UNKNOWN.value)
+    return fact.kind in (FactKind.FENCED, FactKind.FENCING_NOTIFIED, FactKind.SPLIT)
 
 
-@per_window
-def _failures_by_line(data: ClusterData) -> dict[Source, list[int]]:
-    by_line: dict[Source, list[int]] = defaultdict(list)
-    for number, failure in enumerate(failures(data)):
-        for source in failure.sources:
-            by_line[source].append(number)
-    return by_line
+def explained_failures(data: ClusterData, finding: Finding) -> list[Failure]:
+    """Return the failures that a finding carries, in order.  Only an error counts as their explanation."""
+    if finding.severity != "error":
+        return []
+    positions, all_failures = _positions_of_failures(data), failures(data)
+    return [all_failures[position] for position in sorted(positions[fact_id] for fact_id in finding.claim.failures)]
 
 
-def explained_failures(data: ClusterData, findings: Sequence[Finding]) -> set[Failure]:
-    """Return the failures that one of `findings` explains."""
-    all_failures = failures(data)
-    return {all_failures[number] for numbers in failures_of_each(data, findings) for number in numbers}
+@per_cluster
+def _positions_of_failures(data: ClusterData) -> dict[str, int]:
+    return {failed_facts(data)[failure].id: position for position, failure in enumerate(failures(data))}
 
 
 def has_only_notices(data: ClusterData, findings: Iterable[Finding]) -> bool:

@@ -17,8 +17,6 @@ from ha_report.diagnosis.claims.link_wording import finish_findings, with_repeat
 from ha_report.diagnosis.claims.ranking import Rank, ranks_of
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
-from ha_report.diagnosis.claims.subjects import with_trouble_and_incidents
-from ha_report.diagnosis.findings.from_records import with_decision
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.diagnosis.rule_loading import all_rules, rules_for
@@ -26,7 +24,7 @@ from ha_report.history.last_state import has_outage
 from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import is_asked_for
 from ha_report.results.finding import Finding, Topic
-from ha_report.troubles.model import TroubleKind
+from ha_report.troubles.decided import decided_troubles
 
 
 class Diagnosis(NamedTuple):
@@ -51,13 +49,15 @@ def findings_of(data: ClusterData, chosen: Incident | None = None) -> list[Findi
 def diagnosis_of(data: ClusterData, chosen: Incident | None = None) -> Diagnosis:
     """Return the findings with all claims, edges and ranks.  A `chosen` incident gets findings of its own."""
     whole = data.whole or data
-    claims = _ClaimGraph(_focused(whole, chosen))
+    focused = _focused(whole, chosen)
+    claims = _ClaimGraph(focused)
     claims.run_rules()
     claims.drop_redundant()
     claims.explain_the_rest()
     claims.limit_to_window(whole)
     claims.merge_repeats()
     claims.link_causes()
+    decided_troubles(whole).update(decided_troubles(focused))
     return claims.ranked_and_worded()
 
 
@@ -66,19 +66,18 @@ class _ClaimGraph:
 
     def __init__(self, data: ClusterData) -> None:
         self._data = data
-        self._rules_in_order = rules_for(data)
-        self._rules = {rule.id: rule for rule in self._rules_in_order}
+        self._rules = {rule.id: rule for rule in rules_for(data)}
         self._all: list[Finding] = []
         self._kept: dict[int, Finding] = {}
         self._edges: list[Edge] = []
 
     def run_rules(self) -> None:
         """Have the rules find the troubles and states, and decide the cause of each."""
-        for rule in self._rules_in_order:
+        for rule in self._rules.values():
             if not (rule.after_others or rule.last_resort):
                 self._add(rule(self._data))
         self._add(
-            finding for rule in self._rules_in_order if rule.last_resort for finding in rule(self._data, self._all)
+            finding for rule in self._rules.values() if rule.last_resort for finding in rule(self._data, self._all)
         )
 
     def drop_redundant(self) -> None:
@@ -93,7 +92,7 @@ class _ClaimGraph:
 
     def explain_the_rest(self) -> None:
         """Run the rules that look at what no claim explains."""
-        for rule in self._rules_in_order:
+        for rule in self._rules.values():
             if rule.after_others:
                 self._add(rule(self._data, list(self._kept.values())))
 
@@ -129,7 +128,7 @@ class _ClaimGraph:
 
     def _add(self, drafts: Iterable[Finding]) -> None:
         for draft in list(drafts):
-            claim = _placed_in_history(self._data, _decided(self._data, draft), self._rules[draft.rule])
+            claim = _with_outcome(self._data, draft)
             self._kept[len(self._all)] = claim
             self._all.append(claim)
 
@@ -139,18 +138,10 @@ class _ClaimGraph:
             self._edges.append(edge)
 
 
-def _decided(data: ClusterData, draft: Finding) -> Finding:
-    """Put a rule's finding to the table, unless the rule has.  A risk or a gap in the files is no trouble."""
-    if draft.claim.tested or draft.claim.is_about_future or draft.claim.topic is Topic.MISSING_DATA:
-        return draft
-    return with_decision(data, TroubleKind.STATE, draft)
-
-
-def _placed_in_history(data: ClusterData, draft: Finding, rule: Rule) -> Finding:
-    """Add to a rule's finding whether it is over, what it keeps down, and its trouble and incidents."""
+def _with_outcome(data: ClusterData, draft: Finding) -> Finding:
+    """Add to a rule's finding whether it is over, and what it keeps down."""
     finding = without_needless_repair(data, with_recovery_time(data, draft))
-    finding = with_outages(data, adjust_if_over(data, finding))
-    return with_trouble_and_incidents(data, finding, rule)
+    return with_outages(data, adjust_if_over(data, finding))
 
 
 def _focused(whole: ClusterData, chosen: Incident | None) -> ClusterData:

@@ -1,13 +1,12 @@
 """Defines `Rule`, a function that derives findings from the cluster data, and the decorator that declares one."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice import watch
-from ha_report.facts.model import Fact
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY, Confidence
-from ha_report.results.finding import Basis, Claim, Depth, Finding, Topic
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
+from ha_report.results.finding import Depth, Finding, Topic
 
 
 class Rule(NamedTuple):
@@ -27,15 +26,12 @@ class Rule(NamedTuple):
     until_node_returns: bool = False  # is about a node that is down, so it is over when the node is back
     follows_fencing: bool = False  # is about the aftermath of a fencing, so a linked cause explains only that fencing
     after_others: bool = False  # looks at what no other rule explains
-    # Gives the facts that place a finding in an incident, if it explains, states and quotes none.
-    concerns: Callable[[ClusterData, Finding], Iterable[Fact]] | None = None
 
     def __call__(self, data: ClusterData, findings: Sequence[Finding] = ()) -> Iterator[Finding]:
         """Yield the findings of the rule; `findings` are those of the other rules."""
         found = self.find(data, findings) if self.after_others or self.last_resort else self.find(data)
         for finding in found:
             claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
-            claim = claim._replace(basis=_basis_of(claim, finding.confidence))
             # By default, a repair is verified by checking the cluster's status.
             is_repair = finding.remedy and self.depth is not Depth.ADVICE and not self.after_others
             verify = finding.verify
@@ -54,14 +50,3 @@ def with_shown_confidence(finding: Finding) -> Finding:
     if finding.confidence == CAUSE_UNKNOWN:
         return finding._replace(confidence=LIKELY)
     return finding
-
-
-def _basis_of(claim: Claim, confidence: Confidence) -> Basis:
-    """Return the basis of a claim.  Only a decision, or a rule that names it, makes it confirmed."""
-    if claim.basis:
-        return claim.basis
-    if claim.depth is Depth.QUOTATION:
-        return Basis.QUOTED
-    if claim.is_cause_unknown or confidence == CAUSE_UNKNOWN:
-        return Basis.NONE
-    return Basis.STATED

@@ -24,6 +24,7 @@ from ha_report.evidence.clues import passage_clues, unusual_clues
 from ha_report.evidence.differs import differences_for, differing_lines_by_path
 from ha_report.evidence.done import done_before, is_activity, since_last_start
 from ha_report.evidence.peers import with_peer_clues
+from ha_report.evidence.recent_changes import RecentChanges, recent_changes_before
 from ha_report.evidence.said import said_in, since_known_well, undated_log_ends
 from ha_report.evidence.unusual import messages_before, unusual_among
 from ha_report.evidence.used_things import UsedThings, used_things
@@ -80,6 +81,11 @@ class LazyEvidence:
         changes, time_of = changes_of(self._data), attrgetter("time_us")
         first = bisect_left(changes, period.begin_us, key=time_of)
         return changes[first : bisect_right(changes, period.end_us, key=time_of)]
+
+    @cached_property
+    def recent_changes(self) -> RecentChanges:
+        """The net changes since the trouble's subject last worked."""
+        return recent_changes_before(self._data, self._trouble)
 
     @cached_property
     def commands(self) -> Sequence[Change]:

@@ -124,3 +124,8 @@ def order_of(fact: Fact) -> int:
 def distinct_sources(*lines: Source | Event | None) -> tuple[Source, ...]:
     """Return the sources of the given lines and events, without duplicates."""
     return tuple({Source(line.file, line.line): None for line in lines if line is not None})
+
+
+def ids_of(*facts: Fact | None) -> tuple[str, ...]:
+    """Return the distinct ids of the facts. A fact about a node that is known only by its number has no id."""
+    return tuple(dict.fromkeys(fact.id for fact in facts if fact and fact.id))

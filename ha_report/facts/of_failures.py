@@ -1,7 +1,7 @@
 """Facts on failed operations: the failures, the bans that they cause, and the clean-ups that lift them."""
 
 from bisect import bisect_left
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.changes.earlier_settings import meta_at, resource_at, was_fencing_off
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -14,7 +14,7 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.operations.reported_failures import is_replayed_count
 from ha_report.cluster.time_order import follows_within
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
-from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
+from ha_report.facts.model import Fact, FactKind, distinct_sources, ids_of, sorted_with_ids
 from ha_report.history.absences import Onset, absences_of
 from ha_report.history.final_status import last_status
 from ha_report.history.mode_switches import (
@@ -42,6 +42,11 @@ def failed_facts(data: ClusterData) -> dict[Failure, Fact]:
     """Return the fact of each failure."""
     ordered = sorted(failures(data), key=lambda failure: failure.time_us or END_OF_TIME)
     return dict(zip(ordered, sorted_with_ids(map(_failure_fact, ordered)), strict=True))
+
+
+def failure_ids(data: ClusterData, failed: Iterable[Failure]) -> tuple[str, ...]:
+    """Return the ids of the facts of failures."""
+    return ids_of(*map(failed_facts(data).get, failed))
 
 
 def all_failure_facts(data: ClusterData) -> list[Fact]:

@@ -4,7 +4,7 @@ from datetime import datetime
 from enum import Enum, IntEnum
 from typing import NamedTuple
 
-from ha_report.cluster.model.core import Event, Evidence
+from ha_report.cluster.model.core import Evidence, Source
 from ha_report.results.trouble_evidence import TroubleEvidence
 from ha_report.translation import Phrase
 
@@ -60,11 +60,16 @@ class Tested(NamedTuple):
     is_chosen: bool
 
 
-class DaemonReports(NamedTuple):
-    """Identifies the trouble of a daemon's error, which is no fact."""
+class TroubleId(NamedTuple):
+    """Identifies a `Trouble` in plain data."""
 
-    events: tuple[Event, ...]
-    named: tuple[tuple[str, str], ...] = ()  # values for the texts of its symptom
+    kind: str
+    resource: str
+    node: str | None
+    time_us: int | None
+    facts: tuple[str, ...]
+    first_report: Source | None
+    is_state: bool
 
 
 class Claim(NamedTuple):
@@ -77,20 +82,23 @@ class Claim(NamedTuple):
     faulty: str | None = None  # the path, port or other thing that the files show to be the cause
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
     tested: tuple[Tested, ...] = ()
+    quoted: tuple[str, ...] = ()  # the messages that its title has, and that the explanation need not repeat
     over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
     facts: tuple[str, ...] = ()  # ids of the facts that it explains; its title states the first
     still_reported_by: str | None = None  # the daemon that repeats the error until the files end
     lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
     awaits_fencing: bool = False  # a daemon hangs until a peer is fenced, so it follows that peer's loss
     is_live_warning: bool = False  # a running service still repeats an error at the end of the files
+    blocks: tuple[str, ...] = ()  # the resources whose chain of reasons leads to this error of a daemon
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     caused_by: int | None = None  # the index of the finding that it names as its cause
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
-    basis: Basis | None = None  # None in a draft: its `Rule` then derives it from the depth and the confidence
+    basis: Basis | None = None  # None if no cause was decided
     repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
-    trouble_id: str | DaemonReports | None = (
-        None  # the fact, or else the reports, of the trouble whose evidence it shows
-    )
+    trouble_id: TroubleId | None = None  # the trouble that was decided; None for a risk, a known bug or a gap
+    failures: tuple[str, ...] = ()  # ids of the failed operations that it explains, including their consequences
+    placed_by: tuple[str, ...] = ()  # ids of the facts by which it belongs to its incidents
+    sequel_to: tuple[str, ...] = ()  # those of them that had long held when its trouble began
     incidents: tuple[int, ...] = ()  # the incidents that it is about, as numbered without a window
     setting: str | None = None  # the name of the option or parameter that it objects to
 
@@ -98,6 +106,11 @@ class Claim(NamedTuple):
     def is_about_future(self) -> bool:
         """Whether it is about what may happen, not about what happened."""
         return self.topic in (Topic.RISK, Topic.KNOWN_BUG)
+
+    @property
+    def chosen_clauses(self) -> list[str]:
+        """The words of the cause that was chosen."""
+        return [tested.clause for tested in self.tested if tested.is_chosen]
 
     @property
     def is_cause_unknown(self) -> bool:
@@ -154,7 +167,7 @@ class Finding(NamedTuple):
     references: tuple[str, ...] = ()
     symptom: str | None = None  # id of the row of ha_report.knowledge that has the cause
     claim: Claim = Claim()  # the same as data, for decisions
-    # A rule sets `cause` and any further parts.  In a finished finding, `parts` and `cause` each have the full text.
+    # The decision sets `cause`, and a rule adds parts.  In a finished finding, `parts` and `cause` each have the full text.
     parts: tuple[Part, ...] = ()
     restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
     workaround: tuple[str, ...] = ()  # the lines that bring it back at once, whatever the cause

@@ -10,11 +10,12 @@ from ha_report.cluster.nodes import fence_devices
 from ha_report.cluster.operations.failed_and_healthy_periods import new_lines_of_agent, period_of
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import JUST_BEFORE_TROUBLE
+from ha_report.facts.model import ids_of
+from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import resource_location
 from ha_report.history.later_recovery import cluster_recovered_after
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.results.finding import DaemonReports
 from ha_report.times import microseconds
 from ha_report.troubles.model import NO_RESOURCE, TimeRange, Trouble, TroubleKind
 from ha_report.wording.phrases import format_time
@@ -45,6 +46,7 @@ def trouble_of_failure(data: ClusterData, failure: Failure) -> Trouble:
         reports=reports,
         lasts=_is_ongoing(data, failure),
         failure=failure,
+        facts=ids_of(failed_facts(data).get(failure)),
     )
 
 
@@ -75,6 +77,10 @@ def trouble_of_fencing(
     node: str | None,
     target: str | None = None,
     reasons: Iterable[str | None] = (),
+    *,
+    time_us: int | None,
+    facts: tuple[str, ...] = (),
+    context: tuple[str, ...] = (),
 ) -> Trouble:
     """Return the trouble of a fence device that `node` used to fence `target`; `reasons` are those of daemons."""
     lines = tuple(sorted(reports, key=lambda event: event.kind == "fencing-plugin-failed"))  # bare codes last
@@ -86,10 +92,13 @@ def trouble_of_fencing(
         TroubleKind.FENCING,
         device or NO_RESOURCE,
         node,
+        time_us,
         agent=agent,
         reasons=tuple(filter(None, reasons)),
         reports=lines,
         named=named,
+        facts=facts,
+        context=context,
     )
 
 
@@ -103,18 +112,15 @@ def _fence_agent(data: ClusterData, device: str | None, lines: Iterable[Event]) 
     return UNKNOWN_FENCE_AGENT
 
 
-@per_cluster
-def trouble_of_daemon(data: ClusterData, reports: DaemonReports) -> Trouble:
-    """Return the trouble of a daemon's death or error."""
-    return trouble_of_reports(data, TroubleKind.DAEMON, reports.events, dict(reports.named))
-
-
 def trouble_of_reports(
     data: ClusterData,
     kind: TroubleKind,
     reports: Iterable[Event],
     named: Mapping[str, str],
     agent: str | None = None,
+    *,
+    facts: tuple[str, ...] = (),
+    context: tuple[str, ...] = (),
 ) -> Trouble:
     """Return the trouble that a daemon, systemd or a script reports.  systemd's lines count as those of the unit."""
     first, *_ = lines = tuple(reports)
@@ -136,4 +142,6 @@ def trouble_of_reports(
         reports=lines,
         named={"time": format_time(first.time_us), **named},
         lasts=False if has_recovered else None,
+        facts=facts,
+        context=context,
     )

@@ -5,9 +5,12 @@ from dataclasses import dataclass, field
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.nodes.partitions import Partition
 from ha_report.cluster.time_tolerances import COROSYNC_TO_PACEMAKER_LOSS, LINK_DETECTION_TIME
-from ha_report.facts.episodes import Episode, shutdown_of
-from ha_report.history.absences import Onset
-from ha_report.history.reboot_causes import BootEnd, ShutdownRequest
+from ha_report.facts.episodes import Episode, fact_of_boot, shutdown_of
+from ha_report.facts.model import Fact, ids_of
+from ha_report.facts.network_episodes import fact_of_partition
+from ha_report.facts.of_nodes import absent_facts
+from ha_report.history.absences import Onset, absence_at
+from ha_report.history.reboot_causes import BootEnd, ShutdownKind, ShutdownRequest
 from ha_report.troubles.model import NO_RESOURCE, TimeRange, Trouble, TroubleKind
 
 _SBD = "sbd"  # logs its reason before it resets a node
@@ -46,26 +49,42 @@ def trouble_of_episode(data: ClusterData, episode: Episode) -> NodeTrouble:
         episode=episode,
         boot_end=end,
         request=request,
+        facts=ids_of(episode.fact),
     )
 
 
 @per_cluster
-def trouble_of_boot(_data: ClusterData, end: BootEnd) -> NodeTrouble:
+def trouble_of_boot(data: ClusterData, end: BootEnd) -> NodeTrouble:
     """Return the trouble of a machine that went down before a boot.  Its period is the machine's last moments."""
     period = TimeRange(end.time_us - LINK_DETECTION_TIME, end.time_us)
     return NodeTrouble(
-        TroubleKind.LOST_NODE, NO_RESOURCE, end.boot.node, end.time_us, period, boot_end=end, request=end.request
+        TroubleKind.LOST_NODE,
+        NO_RESOURCE,
+        end.boot.node,
+        end.time_us,
+        period,
+        boot_end=end,
+        request=end.request,
+        facts=ids_of(absence_or_boot_fact(data, end)),
+        context=ids_of(fact_of_boot(data, end.boot)),
     )
 
 
 @per_cluster
-def trouble_of_split(_data: ClusterData, partition: Partition) -> Trouble:
+def trouble_of_split(data: ClusterData, partition: Partition) -> Trouble:
     """Return the trouble of a split.  It has no node, as the fault can be on either side."""
     period = TimeRange(partition.begin_us - LINK_DETECTION_TIME, partition.begin_us)
-    return Trouble(TroubleKind.SPLIT, NO_RESOURCE, None, partition.begin_us, period)
+    facts = ids_of(fact_of_partition(data, partition))
+    return Trouble(TroubleKind.SPLIT, NO_RESOURCE, None, partition.begin_us, period, facts=facts, is_state=True)
 
 
-@per_cluster
-def trouble_of_link(_data: ClusterData, node: str | None, time_us: int | None) -> Trouble:
-    """Return the trouble of a node that lost a connection."""
-    return Trouble(TroubleKind.LINK, NO_RESOURCE, node, time_us)
+def absence_or_boot_fact(data: ClusterData, end: BootEnd) -> Fact:
+    """Return the absence that began when the machine went down.
+
+    If the node had already left the cluster, return its boot instead.
+    """
+    absence = absence_at(data, end.boot.node, end.boot.time_us)
+    is_first = absence is not None and absence.boots[:1] == (end,)
+    if absence and is_first and absence.onset.value == end.how.value and end.how is not ShutdownKind.UNKNOWN:
+        return absent_facts(data)[absence]
+    return fact_of_boot(data, end.boot)

@@ -38,7 +38,9 @@ def trouble_of_replica(data: ClusterData, resource: str, node: str, time_us: int
     )
 
 
-def trouble_of_pending(data: ClusterData, resource: str, node: str, operation: str) -> Trouble | None:
+def trouble_of_pending(
+    data: ClusterData, resource: str, node: str, operation: str, context: tuple[str, ...]
+) -> Trouble | None:
     """Return the trouble of an operation that has no result yet; None if its beginning is not logged."""
     events = events_about(data, [resource], "operation-started", "operation-requested")
     own = (event for event in events if event.operation == operation and node == (event.node or event.writer))
@@ -46,4 +48,4 @@ def trouble_of_pending(data: ClusterData, resource: str, node: str, operation: s
     if begin_us is None:
         return None
     trouble = trouble_of_replica(data, resource, node, begin_us, lasts=True)
-    return replace(trouble, period=TimeRange(begin_us, data.window_us[1] or begin_us))
+    return replace(trouble, period=TimeRange(begin_us, data.window_us[1] or begin_us), context=context)

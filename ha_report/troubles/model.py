@@ -8,6 +8,7 @@ from typing import NamedTuple
 from ha_report.cluster.config.lookups import agent_type
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.operations.model import Failure
+from ha_report.results.finding import TroubleId
 
 NO_RESOURCE = ""  # of a trouble of a node or a daemon; looking it up finds nothing
 
@@ -52,6 +53,16 @@ class Trouble:
     lasts: bool | None = None  # whether it is ongoing at the end of the files; None: unknown
     failure: Failure | None = None  # if an operation failed
     answered_us: int | None = None  # when a fence device first reported its failure
+    facts: tuple[str, ...] = ()  # ids of the facts that it consists of, which its cause explains
+    context: tuple[str, ...] = ()  # ids of facts that it goes with; they place a trouble that no incident contains
+    is_state: bool = False  # its rule offers all possible causes, so no messages are searched and no probes asked
+
+    @property
+    def id(self) -> TroubleId:
+        """The key by which a finding refers to it."""
+        report = Source(self.reports[0].file, self.reports[0].line) if self.reports else None
+        facts = self.facts or self.context
+        return TroubleId(self.kind.value, self.resource, self.node, self.time_us, facts[:1], report, self.is_state)
 
     @property
     def operation(self) -> str | None:

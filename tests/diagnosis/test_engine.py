@@ -7,12 +7,13 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.operations.folded_failures import failures
 from ha_report.commands.show import show
 from ha_report.diagnosis import engine
 from ha_report.diagnosis.claims.graph import TESTS
 from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
 from ha_report.diagnosis.trace import trace_of
+from ha_report.facts.of_failures import failure_ids
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Claim, Depth, Finding
@@ -27,10 +28,9 @@ PLAIN = Finding("start-failed", "error", "likely", "a title", "a cause", resourc
 
 @pytest.fixture
 def failed():
-    """Cluster data with one failed operation, and the line that tells of it."""
+    """Cluster data with one failed operation, and a claim that explains it."""
     with copied(DATA / "promote-failed" / "positive") as folder, data_of(folder) as data:
-        source = data.failed_operations[0].sources[0]
-        yield data, Evidence(source.file, source.line, data.quotes.evidence(source).text)
+        yield data, Claim(failures=failure_ids(data, failures(data)[:1]))
 
 
 def diagnosed_with(monkeypatch, data, *findings):
@@ -39,19 +39,19 @@ def diagnosed_with(monkeypatch, data, *findings):
     by_rule = grouped(findings, lambda finding: finding.rule)
     made = [rows[name]._replace(find=lambda *_, own=own: iter(own)) for name, own in by_rule.items()]
     monkeypatch.setattr(engine, "rules_for", lambda _data: tuple(made))
-    return [finding._replace(claim=Claim(), parts=()) for finding in findings_of(data)]
+    return [finding._replace(claim=Claim(failures=finding.claim.failures), parts=()) for finding in findings_of(data)]
 
 
 def test_of_two_causes_of_one_failure_the_surer_stays(monkeypatch, failed):
-    data, line = failed
-    likely = PLAIN._replace(evidence=(line,))
+    data, claim = failed
+    likely = PLAIN._replace(claim=claim)
     certain = likely._replace(rule="promote-failed", confidence="certain")
     assert diagnosed_with(monkeypatch, data, likely, certain) == [certain]
 
 
 def test_a_proved_failure_with_an_open_cause_stays_before_a_likely_one_and_is_shown_as_likely(monkeypatch, failed):
-    data, line = failed
-    likely = PLAIN._replace(evidence=(line,))
+    data, claim = failed
+    likely = PLAIN._replace(claim=claim)
     proved = likely._replace(rule="promote-failed", confidence=CAUSE_UNKNOWN)
     assert diagnosed_with(monkeypatch, data, likely, proved) == [proved._replace(confidence="likely")]
 
@@ -64,16 +64,16 @@ def test_an_open_cause_does_not_move_a_finding_down(monkeypatch, failed):
 
 
 def test_unexplained_gives_way_even_to_what_is_only_possible(monkeypatch, failed):
-    data, line = failed
-    unexplained = PLAIN._replace(rule="unexplained", confidence="certain", evidence=(line,))
-    possible = PLAIN._replace(confidence="possible", evidence=(line,))
+    data, claim = failed
+    unexplained = PLAIN._replace(rule="unexplained", confidence="certain", claim=claim)
+    possible = PLAIN._replace(confidence="possible", claim=claim)
     assert diagnosed_with(monkeypatch, data, unexplained, possible) == [possible]
 
 
 def test_a_warning_explains_no_failure(monkeypatch, failed):
-    data, line = failed
-    warning = PLAIN._replace(severity="warning", confidence="certain", evidence=(line,))
-    error = PLAIN._replace(evidence=(line,))
+    data, claim = failed
+    warning = PLAIN._replace(severity="warning", confidence="certain", claim=claim)
+    error = PLAIN._replace(claim=claim)
     assert diagnosed_with(monkeypatch, data, warning, error) == [error, warning]
 
 
@@ -157,8 +157,8 @@ def test_links_name_rules_symptoms_and_tests_that_exist():
 
 
 def test_the_trace_shows_each_claim_with_its_edges_and_why_it_led_or_lost(monkeypatch, failed):
-    data, line = failed
-    likely = PLAIN._replace(evidence=(line,))
+    data, claim = failed
+    likely = PLAIN._replace(claim=claim)
     certain = likely._replace(rule="promote-failed", confidence="certain", title="the surer one")
     diagnosed_with(monkeypatch, data, likely, certain, WARNING)
     diagnosis = diagnosis_of(data)

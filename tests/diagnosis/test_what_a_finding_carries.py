@@ -10,12 +10,13 @@ from ha_report.commands.analyze import analyze
 from ha_report.commands.show import show
 from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
+from ha_report.diagnosis.claim_subjects import explained_failures
 from ha_report.diagnosis.engine import findings_of
 from ha_report.evidence.gather import LazyEvidence, evidence_on
 from ha_report.incidents.account.fault import is_about_fault
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Basis
-from ha_report.troubles.by_fact import trouble_with_id
+from ha_report.troubles.decided import decided_troubles, trouble_of_finding
 from ha_report.troubles.model import TroubleKind
 from tests.support.cluster_data import data_of
 
@@ -40,7 +41,7 @@ def test_a_finding_names_its_trouble_and_its_incident():
     with data_of(MORNING) as data:
         claims = {finding.rule: finding.claim for finding in findings_of(data)}
         assert (claims["node-lost"].incidents, claims["service-died"].incidents) == ((1,), (2,))
-        trouble = trouble_with_id(data, claims["service-died"].trouble_id)
+        trouble = decided_troubles(data)[claims["service-died"].trouble_id]
         assert (trouble.resource, trouble.node, trouble.operation) == ("shop", "node01", "monitor")
 
 
@@ -117,7 +118,7 @@ def test_a_split_is_decided_and_shows_the_kernel_lines_of_either_side(tmp_path, 
     split_with_kernel_line(tmp_path, writer, "quux0: transmit ring error, draining")
     with data_of(tmp_path) as data:
         claim = findings_of(data)[0].claim
-        assert trouble_with_id(data, claim.trouble_id).kind is TroubleKind.SPLIT
+        assert decided_troubles(data)[claim.trouble_id].kind is TroubleKind.SPLIT
         assert any(tested.is_chosen for tested in claim.tested)
     assert f"kernel on {writer}: “quux0: transmit ring error" in ticket_of(tmp_path)
 
@@ -189,7 +190,7 @@ def test_the_report_shows_the_evidence_that_the_decision_read():
         findings = findings_of(data)
         read = [value for value in data.cache.values() if isinstance(value, LazyEvidence)]
         for finding in findings[:2]:
-            assert evidence_on(data, trouble_with_id(data, finding.claim.trouble_id)) in read
+            assert evidence_on(data, trouble_of_finding(data, finding)) in read
 
 
 @pytest.mark.parametrize(
@@ -201,3 +202,22 @@ def test_a_fatal_signal_that_the_service_logs_is_in_the_headline(tmp_path, write
     finding = first_finding(tmp_path, STARTED, said, DIED)
     assert (f"killed by signal {signal}" in finding.title) == bool(question)
     assert finding.open_question == question
+
+
+def test_the_failures_of_a_finding_do_not_depend_on_its_quoted_lines():
+    with data_of(MORNING) as data:
+        by_rule = {finding.rule: finding for finding in findings_of(data)}
+        died, lost = by_rule["service-died"], by_rule["node-lost"]
+        assert [failure.resource for failure in explained_failures(data, died._replace(evidence=()))] == ["shop"]
+        assert explained_failures(data, lost._replace(resource="shop", evidence=died.evidence)) == []
+
+
+@pytest.mark.parametrize(("second", "is_fault"), [(20, True), (52, False)])
+def test_an_error_explains_the_absence_of_its_node_only_if_they_began_together(tmp_path, second, is_fault):
+    error = "sbd[4]: error: Cannot open watchdog device: /dev/watchdog"
+    (tmp_path / "blue.log").write_text(f"2025-05-04T10:00:{second:02}+00:00 blue {error}\n")
+    first_finding(tmp_path, TO_BE_FENCED[-1], *["chronyd[3]: Selected source 192.0.2.1"] * 28, STARTED)
+    with data_of(tmp_path) as data:
+        [finding] = [finding for finding in findings_of(data) if finding.rule == "daemon-error"]
+        [incident] = incidents_about(data, finding)
+        assert is_about_fault(data, incident, finding._replace(time=None)) == is_fault

@@ -86,7 +86,9 @@ def own_history_in(source):
         function = getattr(call.func, "attr", None) or getattr(call.func, "id", None)
         is_widened = function in TAKE_A_SPAN and any(isinstance(node, ast.BinOp) for node in ast.walk(call))
         is_impact = function == "Part" and "Aspect.IMPACT" in ast.unparse(call)
-        titles = (ast.unparse(argument.value) for argument in call.keywords if argument.arg == "title")
+        titles = [ast.unparse(argument.value) for argument in call.keywords if argument.arg in ("title", "headline")]
+        if function in ("state_cause", "inferred_cause"):
+            titles += map(ast.unparse, call.args[:1])
         if (
             any(map(HISTORY_WORDS.search, titles))
             or is_widened
@@ -112,6 +114,7 @@ def test_rules_leave_times_and_impact_to_the_facts():
         "logged_during(incident, node, (time_us - SOON, time_us), 'quorum')",
         "Part(Aspect.IMPACT, Phrase('It moved.'))",
         "Finding(title=Phrase('{node} was fenced', node=node))",
+        "state_cause(Phrase('{node} was fenced', node=node), CERTAIN)",
     ],
 )
 def test_a_rule_with_a_history_of_its_own_is_found(source):
@@ -143,6 +146,34 @@ def test_titles_leave_states_to_the_facts():
 )
 def test_a_title_with_a_state_of_its_own_is_found(title):
     assert own_states_in(f"title = Phrase({title!r})") == [title]
+
+
+def own_conclusions_in(source):
+    """Yield the functions that set a finding's title, or give a new one a cause or a confidence."""
+    for function in (node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.FunctionDef)):
+        for call in (node for node in ast.walk(function) if isinstance(node, ast.Call)):
+            name = getattr(call.func, "attr", None) or getattr(call.func, "id", None)
+            fields = {"Finding": {"title", "cause", "confidence"}, "_replace": {"title"}}.get(name, set())
+            if fields & {argument.arg for argument in call.keywords}:
+                yield function.name
+
+
+def test_only_risks_known_bugs_and_gaps_are_worded_without_a_decision():
+    exempt = {"setup", "probes", "causes"}  # the titles in the latter two are those of faults and rows
+    paths = (path for path in SOURCES if "diagnosis" in path.parts and exempt.isdisjoint(path.relative_to(ROOT).parts))
+    found = {(path.stem, name) for path in paths for name in own_conclusions_in(path.read_text())}
+    assert found == {("from_cause", "completed"), ("leftover_nodes", "node_left_over")}
+
+
+@pytest.mark.parametrize("call", ["Finding(title=text)", "Finding(confidence=LIKELY)", "finding._replace(title=text)"])
+def test_a_rule_with_a_conclusion_of_its_own_is_found(call):
+    assert [*own_conclusions_in(f"def find(): return {call}")] == ["find"]
+
+
+def test_no_rule_reads_the_title_of_a_finding():
+    paths = (path for path in SOURCES if "diagnosis" in path.parts and {"rules", "findings"} & set(path.parts))
+    owners = {owner for path in paths for owner in re.findall(r"([\w\])]+)\.title\b(?! import)", path.read_text())}
+    assert owners == {"fault", "meaning"}
 
 
 def test_tolerances_in_time_stand_in_one_module():

@@ -22,7 +22,7 @@ from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.boots import next_boot, without_pacemaker_since
 from ha_report.cluster.nodes.departure_reports import departure_reports, peer_losses
-from ha_report.cluster.nodes.fencing import Fencing, fencings, fencings_while_away
+from ha_report.cluster.nodes.fencing import Fencing, fencings_while_away
 from ha_report.cluster.nodes.membership_changes import (
     LOST_STATES,
     label_for_node_id,
@@ -40,7 +40,6 @@ from ha_report.cluster.time_tolerances import (
     SHUTDOWN_ESCALATION,
 )
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.results.finding import Finding
 
 _FENCING_DECISIONS = ("fencing-scheduled", "fencing-requested")
 # The weaker proofs, in the order in which they are quoted.
@@ -89,24 +88,6 @@ def leave_message(data: ClusterData, departure: Departure) -> Event | None:
     last_lines = dict(sorted((event.file, event.line) for event in (*near, *departure.reports)))
     leaves = (event for event in near if event.reason and " left: " in event.reason)
     return next((event for event in leaves if event.line < last_lines[event.file]), None)
-
-
-def quotes_node_loss(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a finding quotes that a node was fenced, or left without a shutdown."""
-    lines = (*finding.evidence, *(line for part in finding.parts for line in part.proof))
-    return not _lines_of_losses(data).isdisjoint((line.file, line.line) for line in lines)
-
-
-@per_cluster
-def _lines_of_losses(data: ClusterData) -> set[tuple[str, int]]:
-    lost = [
-        event
-        for departure in departures(data)
-        if departure.kind not in ("shutdown", "left")
-        for event in departure.reports
-    ]
-    fenced = [event for fencing in fencings(data) if fencing.succeeded for event in fencing.results]
-    return {(event.file, event.line) for event in (*lost, *fenced)}
 
 
 def _classify_departure(

@@ -5,10 +5,10 @@ from itertools import groupby
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.metrics import MEASURES
+from ha_report.content.chosen_evidence import shown_trouble
 from ha_report.evidence.measures import Comparison, comparisons
 from ha_report.results.finding import Finding
 from ha_report.times import SECOND
-from ha_report.troubles.by_fact import trouble_with_id
 from ha_report.wording.measures import measure_name, value_text
 from ha_report.wording.phrases import duration_text
 from reports.content.metric_charts import HEIGHT, WIDTH, MetricChart, NodeCharts
@@ -21,7 +21,7 @@ def metric_charts(data: ClusterData, findings: Sequence[Finding]) -> tuple[NodeC
     """Return the charts for the first findings, in order of time.  Troubles that share their samples get one row."""
     rows: dict[object, NodeCharts] = {}
     for finding in findings:
-        trouble = trouble_with_id(data, finding.claim.trouble_id) if finding.claim.trouble_id else None
+        trouble = shown_trouble(data, finding)
         if not (trouble and trouble.node and trouble.period and trouble.time_us):
             continue
         if compared := comparisons(data, trouble.node, trouble.period):

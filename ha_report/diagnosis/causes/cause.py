@@ -85,6 +85,9 @@ class CauseKind(Enum):
     COMPARED = "compared"  # taken from an earlier and a later trouble with the same messages
 
 
+OFFERED_BY_RULES = (CauseKind.RULE, CauseKind.STATE, CauseKind.COMPARED)
+
+
 class Cause(NamedTuple):
     """A possible cause, with the texts and steps that a finding uses if it is chosen."""
 
@@ -115,7 +118,7 @@ class Cause(NamedTuple):
     @property
     def rests_on_rule(self) -> bool:
         """Whether the rule's own texts and steps stand, at most with a quotation added."""
-        return self.kind in (CauseKind.RULE, CauseKind.STATE, CauseKind.MESSAGE) and self.symptom is None
+        return self.kind in (*OFFERED_BY_RULES, CauseKind.MESSAGE) and self.symptom is None
 
     @property
     def quotation(self) -> ProgramMessage | None:
@@ -134,9 +137,14 @@ class Decision(NamedTuple):
     leads: tuple[ProgramMessage, ...]  # other messages worth quoting, best first
 
     @property
+    def offer(self) -> Cause:
+        """The best of the causes that the rule offered."""
+        return next(cause for cause in self.considered if cause.kind in OFFERED_BY_RULES)
+
+    @property
     def ending(self) -> str:
         """What the rule says of the trouble, from its result alone."""
-        return next(cause.clause for cause in self.considered if cause.kind in (CauseKind.RULE, CauseKind.STATE))
+        return self.offer.clause
 
     @property
     def other_faults(self) -> list[Cause]:

@@ -1,6 +1,6 @@
 """Chooses the cause of a trouble."""
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import VENDOR_AGENTS
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, ProgramMessage
 from ha_report.diagnosis.causes.node_causes import node_causes
@@ -19,6 +19,7 @@ from ha_report.troubles.model import Trouble
 # The first of these that a trouble has is its cause.  What is not listed, such as a broken object that no message
 # agrees with, never is.  An entry with a confidence takes only the causes that have it.
 PRECEDENCE = (
+    *((CauseKind.COMPARED, basis) for basis in Basis),  # offered only amid a long series of equal failures
     (CauseKind.MACHINE, Basis.CONFIRMED),
     (CauseKind.SITE_ROW, Basis.STATED),
     (CauseKind.STATE, Basis.CONFIRMED),
@@ -51,25 +52,34 @@ _POSITIONS = {entry: position for position, entry in enumerate(PRECEDENCE)}
 
 
 def decide(
-    data: ClusterData, trouble: Trouble, result: Cause, match: FoundSymptom | None = None, nodes: str | None = None
+    data: ClusterData, trouble: Trouble, *offers: Cause, match: FoundSymptom | None = None, nodes: str | None = None
 ) -> Decision:
     """Return the cause of a trouble.
 
-    `result` is the cause that the rule offers, `match` the row that triggered the rule, and `nodes` all nodes with the trouble.
+    `offers` are the rule's causes, `match` the row that triggered the rule, and `nodes` all nodes with the trouble.
     """
+    result, *weaker = sorted(offers, key=precedence_of)
+    if trouble.is_state:
+        return _choose(trouble, result, *weaker)
     match = match or symptom_for(data, trouble)
     if not _can_be_outranked(trouble, result, match):
-        return decide_among(trouble, (result,))
-    offers, row, said = _offers(data, trouble, result, match, nodes)
-    decision = decide_among(trouble, offers)
+        return _choose(trouble, result, *weaker)
+    causes, row, said = _offers(data, trouble, result, match, nodes)
+    decision = _choose(trouble, *causes, *weaker)
     if decision.cause.kind is CauseKind.STATE:
         return decision
     return decision._replace(row=row, reason=said.reason, leads=said.quoted)
 
 
-def decide_among(trouble: Trouble, offers: tuple[Cause, ...]) -> Decision:
-    """Choose by `PRECEDENCE`, without looking for further causes.  The earlier offer wins a tie."""
-    return Decision(trouble, min(offers, key=precedence_of), offers, row=None, reason=None, leads=())
+@per_cluster
+def cause_from_evidence(data: ClusterData, trouble: Trouble) -> Cause:
+    """Return the cause of a trouble that led to another, and for which no rule makes an offer."""
+    return decide(data, trouble, Cause(CauseKind.RULE, Basis.NONE, POSSIBLE, "")).cause
+
+
+def _choose(trouble: Trouble, *causes: Cause) -> Decision:
+    """Choose by `PRECEDENCE`.  The earlier cause wins a tie."""
+    return Decision(trouble, min(causes, key=precedence_of), causes, row=None, reason=None, leads=())
 
 
 def _can_be_outranked(trouble: Trouble, result: Cause, match: FoundSymptom | None) -> bool:
@@ -147,7 +157,7 @@ def _earlier_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause 
     earlier = failure_before(data, trouble)
     if earlier is None or result.confidence == CERTAIN:
         return None
-    cause = decide(data, earlier, Cause(CauseKind.RULE, Basis.NONE, POSSIBLE, "")).cause
+    cause = cause_from_evidence(data, earlier)
     if cause.rests_on_rule or cause.restates or cause.confidence == POSSIBLE:
         return None
     basis, clause = Basis.QUOTED, Phrase("it had just failed its monitor")

@@ -1,24 +1,21 @@
 """Explains a failure by what preceded it: an earlier failure, a scheduled job, or the loss of DRBD's connection."""
 
 import posixpath
-from bisect import bisect_left, bisect_right
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.drbd_status import STANDALONE, drbd_connections
 from ha_report.cluster.operations.cron_and_timer_jobs import is_recurring_monitor
 from ha_report.cluster.operations.folded_failures import failures, failures_at, failures_of_resource
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.time_tolerances import MIN_SERVICE_UPTIME, STOP_FOLLOWS_MONITOR
+from ha_report.cluster.time_tolerances import STOP_FOLLOWS_MONITOR
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.service_endings import service_end
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.evidence.gather import evidence_on_failure
-from ha_report.history.run_intervals import run_intervals_of
+from ha_report.history.failure_onset import failure_times_us
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.results.finding import Aspect, Basis, Part
-from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
 from ha_report.troubles.model import Trouble
@@ -36,7 +33,7 @@ def failure_before(data: ClusterData, trouble: Trouble) -> Trouble | None:
     recent_monitors = (
         monitor
         for monitor in monitors
-        if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _failure_times_us(monitor))
+        if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in failure_times_us(monitor))
     )
     return next((from_failures.trouble_of_failure(data, monitor) for monitor in recent_monitors), None)
 
@@ -49,10 +46,6 @@ def _recovery_begin_us(data: ClusterData, stop: Trouble, stop_begin_us: int) -> 
             if period and period.begin_us <= stop_begin_us <= period.end_us + STOP_FOLLOWS_MONITOR:
                 return period.begin_us
     return stop_begin_us
-
-
-def _failure_times_us(failure: Failure) -> list[int]:
-    return [microseconds(run.time) for run in failure.operations if run.time is not None]
 
 
 @per_cluster
@@ -116,24 +109,6 @@ def _jobs_before_first_exit(data: ClusterData, failure: Failure) -> list[str]:
     if jobs and (end := service_end(data, from_failures.trouble_of_failure(data, failure))):
         jobs = [job for job in jobs if job.time_us <= end.time_us]
     return list(dict.fromkeys(job.name for job in jobs))
-
-
-def onset_of(data: ClusterData, resource: str, failed_us: int) -> int:
-    """Return when a resource first failed since it last worked.  What people did after that was an attempt to repair it."""
-    starts, failures = _starts_and_failures(data, resource)
-    index = bisect_left(starts, failed_us)
-    previous_start_us = starts[index - 1] if index else START_OF_TIME
-    first = bisect_right(failures, previous_start_us)
-    return min([*failures[first : first + 1], failed_us])
-
-
-@per_cluster
-def _starts_and_failures(data: ClusterData, resource: str) -> tuple[list[int], list[int]]:
-    """Return the sorted start times of a resource's stable runs, and the sorted times of its failures."""
-    runs = run_intervals_of(data, resource)
-    starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > MIN_SERVICE_UPTIME)
-    failed = (failure for failure in failures_of_resource(data, resource) if not failure.is_probe)
-    return sorted(starts), sorted(time_us for failure in failed for time_us in _failure_times_us(failure))
 
 
 def failures_caused_by_disconnection(data: ClusterData) -> list[Failure]:

@@ -20,7 +20,6 @@ from ha_report.cluster.operations.folded_failures import failures_of_resource
 from ha_report.diagnosis.advice import Command, is_command
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.deciding_line import leads_of
-from ha_report.diagnosis.causes.preceding_events import onset_of
 from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.diagnosis.causes.service_endings import was_ended_from_outside
 from ha_report.diagnosis.causes.symptom_match import classify_message
@@ -43,6 +42,7 @@ from ha_report.diagnosis.probes.processes import (
 )
 from ha_report.diagnosis.probes.service_config import setting_faults, stale_value_faults
 from ha_report.diagnosis.probes.software import software_faults
+from ha_report.history.failure_onset import onset_of
 from ha_report.history.last_state import cluster_nodes, resource_location
 from ha_report.history.remaining_effects import end_of_failures
 from ha_report.history.run_intervals import run_intervals_of

@@ -22,7 +22,6 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import RECENT_COMMAND, TRIGGER_TO_EXIT
 from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.causes.cause import CauseKind, Decision
-from ha_report.diagnosis.causes.preceding_events import onset_of
 from ha_report.diagnosis.causes.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.causes.symptom_match import classify_message, error_class_symptom, subjects_of
 from ha_report.diagnosis.probes.paths import missing_link_target
@@ -35,6 +34,7 @@ from ha_report.evidence.activities import (
 from ha_report.evidence.gather import evidence_on
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.failure_onset import onset_of
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.knowledge.model import Symptom

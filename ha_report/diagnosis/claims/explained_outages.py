@@ -24,8 +24,10 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
     if claim.topic != Topic.HELD_BACK and (finding.severity == "notice" or _has_run_since(data, finding)):
         return finding
     names = set(affected_resources(data, finding))
-    subjects: set[object] = {*names, finding.node} if claim.topic in (Topic.FENCING, Topic.LOST_NODE) else set(names)
-    subjects.update((line.file, line.line) for line in finding.evidence if claim.topic == Topic.MESSAGE)
+    subjects: set[str | None] = (
+        {*names, finding.node} if claim.topic in (Topic.FENCING, Topic.LOST_NODE) else set(names)
+    )
+    names.update(claim.blocks)
     names.update(name for subject in subjects for name in _resources_by_blocker(data).get(subject, ()))
     if claim.topic == Topic.LOST_NODE:
         names |= _resources_queued_behind(data, names)
@@ -51,15 +53,13 @@ def _has_run_since(data: ClusterData, finding: Finding) -> bool:
 
 
 @per_cluster
-def _resources_by_blocker(data: ClusterData) -> dict[object, set[str]]:
-    """Map each failed resource, lost node or daemon's log line to the resources that are down because of it."""
-    waiting: dict[object, set[str]] = {}
+def _resources_by_blocker(data: ClusterData) -> dict[str | None, set[str]]:
+    """Map each failed resource or lost node to the resources that are down because of it."""
+    waiting: dict[str | None, set[str]] = {}
     for name, links in outage_chains(data).items():
         for link in links:
             if link.kind in (*_NEEDS_FENCING, *_NEEDS_CONNECTION):
                 waiting.setdefault(link.node, set()).add(name)
-            elif link.kind == "daemon-problem":
-                waiting.setdefault((link.file, link.line), set()).add(name)
             elif is_after_failure(link):
                 waiting.setdefault(link.resource, set()).add(name)
     return waiting

@@ -17,14 +17,14 @@ from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.node_paths import path_ancestors
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.causes.cause import CauseKind
 from ha_report.diagnosis.claim_subjects import (
     affected_nodes,
     affected_resources,
-    failures_of_each,
+    explained_failures,
     involves_node_loss,
 )
 from ha_report.diagnosis.rule_definition import Rule
@@ -62,7 +62,7 @@ def rival_edges(data: ClusterData, claims: Claims, rules: Mapping[str, Rule]) ->
 
     Last-resort rules lose. Otherwise confidence decides, then depth, then the number of failures explained.
     """
-    explained = dict(zip(claims, failures_of_each(data, claims.values()), strict=True))
+    explained = {number: explained_failures(data, finding) for number, finding in claims.items()}
 
     def weakness(number: int) -> tuple[bool, int, int, int]:
         finding = claims[number]
@@ -73,14 +73,14 @@ def rival_edges(data: ClusterData, claims: Claims, rules: Mapping[str, Rule]) ->
             -len(explained[number]),
         )
 
-    best: dict[int, int] = {}
+    best: dict[Failure, int] = {}
     for number in sorted(claims, key=weakness):
         for failure in explained[number]:
             best.setdefault(failure, number)
     winners = set(best.values())
-    for number, failure_numbers in explained.items():
-        if failure_numbers and number not in winners:
-            yield Edge(best[min(failure_numbers)], Relation.RIVAL, number)
+    for number, failed in explained.items():
+        if failed and number not in winners:
+            yield Edge(best[failed[0]], Relation.RIVAL, number)
 
 
 def rival_obstacle_edges(claims: Claims) -> Iterator[Edge]:
@@ -127,21 +127,16 @@ def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
 
 def preceding_monitor_edges(data: ClusterData, claims: Claims) -> Iterator[Edge]:
     """Yield an edge from a failed start or stop to the failed monitor before it on that node, if both have the same cause."""
-    all_failures = failures(data)
-    explained = dict(zip(claims, failures_of_each(data, claims.values()), strict=True))
+    explained = {number: explained_failures(data, finding) for number, finding in claims.items()}
     monitors: dict[tuple[str | None, str | None], list[int]] = defaultdict(list)
-    for number, failure_numbers in explained.items():
-        if (
-            failure_numbers
-            and (first := all_failures[min(failure_numbers)]).operation == "monitor"
-            and not first.is_probe
-        ):
+    for number, failed in explained.items():
+        if failed and (first := failed[0]).operation == "monitor" and not first.is_probe:
             monitors[first.resource, first.node].append(number)
-    for source, failure_numbers in explained.items():
-        if {all_failures[number].operation for number in failure_numbers} in ({"start"}, {"stop"}):
-            earlier = monitors[all_failures[min(failure_numbers)].resource, claims[source].node]
+    for source, failed in explained.items():
+        if {failure.operation for failure in failed} in ({"start"}, {"stop"}):
+            earlier = monitors[failed[0].resource, claims[source].node]
             for target in earlier:
-                if len(explained[target] - failure_numbers) == 1 and _precedes_with_same_cause(
+                if len(set(explained[target]).difference(failed)) == 1 and _precedes_with_same_cause(
                     data, claims[target], claims[source]
                 ):
                     earlier.remove(target)

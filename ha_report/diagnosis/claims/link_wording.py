@@ -14,14 +14,16 @@ from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.network_cards import pasted_card_fault
+from ha_report.diagnosis.claim_subjects import explained_failures
 from ha_report.diagnosis.claims.graph import Edge, Relation, inherit_depth
-from ha_report.diagnosis.claims.subjects import with_all_failures
+from ha_report.diagnosis.claims.recurrences import joined_claims
 from ha_report.diagnosis.findings.from_cause import also_relevant
 from ha_report.diagnosis.findings.last_changes import with_changes
 from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
 from ha_report.diagnosis.rule_definition import Rule, with_shown_confidence
 from ha_report.facts.all_facts import fact_with_id, facts_of
 from ha_report.facts.model import FactKind
+from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import has_node_list, is_down_now
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
@@ -105,7 +107,7 @@ def _unexplained_errors(data: ClusterData, findings: Sequence[Finding]) -> Itera
         (line.file, line.line) for other in findings[1:] if other.confidence != POSSIBLE for line in other.evidence
     }
     quoted |= {(line.file, line.line) for part in first.parts for line in part.proof}
-    mentioned = [first.title, first.cause, *(part.sentence for part in first.parts)]
+    mentioned = [*_decided_words(first), first.cause, *(part.sentence for part in first.parts)]
     min_clarity = Clarity.REASON if first.symptom and first.confidence != CAUSE_UNKNOWN else Clarity.TROUBLE
     resource, node = (base_name(first.resource), first.node) if first.resource else (NO_RESOURCE, None)
     for line in leads_of(data, Trouble(TroubleKind.MESSAGE, resource, node)):
@@ -117,6 +119,11 @@ def _unexplained_errors(data: ClusterData, findings: Sequence[Finding]) -> Itera
         mentioned.append(line.words)
         if is_new and is_clear:
             yield also_relevant(line.speaker, line.words, quotes(data, [line.source]))
+
+
+def _decided_words(finding: Finding) -> list[str]:
+    """Return the subject and the chosen cause, which the explanation need not repeat."""
+    return [*filter(None, (finding.resource, finding.node)), *finding.claim.chosen_clauses]
 
 
 def _add_once(
@@ -138,10 +145,9 @@ def _finish_finding(data: ClusterData, finding: Finding) -> Finding:
         ):
             distinct.append(part)
     parts = tuple(part for aspect in Aspect for part in distinct if part.aspect is aspect and part.sentence)
-    return with_shown_confidence(with_all_failures(data, finding))._replace(
-        cause=Phrase.joined(
-            part.sentence for part in parts if not (part.words and is_mentioned(part.words, finding.title))
-        ),
+    failed = (failed_facts(data)[failure] for failure in explained_failures(data, finding))
+    return with_shown_confidence(with_explained_facts(finding, failed))._replace(
+        cause=Phrase.joined(part.sentence for part in parts if part.words not in finding.claim.quoted),
         parts=parts,
         evidence=tuple(dict.fromkeys((*finding.evidence, *(line for part in parts for line in part.proof)))),
         remedy=for_this_cluster(data, finding.remedy),
@@ -156,9 +162,10 @@ def _with_monitor(data: ClusterData, start: Finding, monitor: Finding | None) ->
     failed = fact_with_id(data, monitor.claim.facts[0])
     sentence = Phrase("{failure}, for the same reason.", failure=describe_start([failed]).text)
     part = Part(Aspect.IMPACT, sentence, monitor.evidence, facts=(failed.id,))
-    incidents = tuple(sorted({*monitor.claim.incidents, *start.claim.incidents}))
-    claim = start.claim._replace(trouble_id=monitor.claim.trouble_id, incidents=incidents)
-    return with_explained_facts(start._replace(time=monitor.time, parts=(part, *start.parts), claim=claim), [failed])
+    claim = joined_claims(start.claim, monitor.claim)._replace(
+        trouble_id=monitor.claim.trouble_id, failures=(*start.claim.failures, *monitor.claim.failures)
+    )
+    return start._replace(time=monitor.time, parts=(part, *start.parts), claim=claim)
 
 
 def _with_cause(data: ClusterData, effect: Finding, rule: Rule, cause: Finding, index: int) -> Finding:

@@ -14,7 +14,11 @@ from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
 from ha_report.cluster.operations.old_records import may_all_be_recovered
 from ha_report.cluster.time_tolerances import OLD_FINDING
-from ha_report.diagnosis.claim_subjects import affected_resources, failures_of_each, involves_node_loss
+from ha_report.diagnosis.claim_subjects import (
+    affected_resources,
+    explained_failures,
+    involves_node_loss,
+)
 from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
@@ -94,15 +98,11 @@ def ranks_of(data: ClusterData, claims: Mapping[int, Finding], rules: Mapping[st
         if finding.claim.topic == Topic.HELD_BACK and finding.severity == "error"
         for name in finding.claim.resources
     }
-    ranks, all_failures = {}, failures(data)
-    for (number, finding), failure_numbers in zip(claims.items(), failures_of_each(data, claims.values()), strict=True):
-        rule = rules[finding.rule]
+    ranks = {}
+    for number, finding in claims.items():
+        rule, failed = rules[finding.rule], explained_failures(data, finding)
         outage = _outage_relevance(data, finding, rule, restarted, held_back)
-        if (
-            finding.resource
-            and failure_numbers
-            and all(is_cleaned_up(data, all_failures[index]) for index in failure_numbers)
-        ):
+        if finding.resource and failed and all(is_cleaned_up(data, failure) for failure in failed):
             outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
         if outage is OutageRelevance.OVER and later_incident_counts.get(id(finding)) == 0 and _left_ban(data, finding):
             outage = OutageRelevance.INSTANCE_IS_MISSING

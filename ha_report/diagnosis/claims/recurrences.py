@@ -1,21 +1,20 @@
 """Merges claims about the same fault into one finding, if the fault recurred or several nodes report it."""
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from itertools import chain
 
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData
-from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import CLEAN_UP, is_command
-from ha_report.diagnosis.causes.cause import CauseKind
-from ha_report.diagnosis.claim_subjects import failures_of_each
+from ha_report.diagnosis.claim_subjects import explained_failures
 from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
-from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key
+from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, is_only_compared
 from ha_report.diagnosis.findings.from_failures import cleanup_commands
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.incidents.their_findings import is_asked_for
-from ha_report.results.finding import Aspect, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -28,11 +27,10 @@ def recurrences(data: ClusterData, claims: Claims, rules: Mapping[str, Rule]) ->
 
     The latest is kept, since it reflects the current state.
     """
-    all_failures = failures(data)
-    failed: dict[int, list[Failure]] = {number: [] for number in claims}
-    for (number, finding), indexes in zip(claims.items(), failures_of_each(data, claims.values()), strict=True):
-        if finding.resource and finding.time:
-            failed[number] = [all_failures[index] for index in sorted(indexes)]
+    failed = {
+        number: explained_failures(data, finding) if finding.resource and finding.time else []
+        for number, finding in claims.items()
+    }
     groups: dict[Hashable, list[int]] = defaultdict(list)
     for number in sorted(claims, key=lambda number: _sort_key(claims[number], number)):
         fault = _fault_key(data, claims[number], failed[number], rules[claims[number].rule])
@@ -89,7 +87,8 @@ def _fault_key(data: ClusterData, finding: Finding, failed: Sequence[Failure], r
 
 def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
     """Add the facts of the earlier claims to the latest, so that its impact shows how often the fault occurred."""
-    facts = tuple(dict.fromkeys(fact for finding in (latest, *earlier) for fact in finding.claim.facts))
+    claim = joined_claims(latest.claim, *(finding.claim for finding in earlier))
+    facts = claim.facts
     nodes = [
         finding.node for finding in reversed(earlier) if finding.node and finding.node != latest.node and not facts
     ]
@@ -97,20 +96,33 @@ def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
         note = Phrase("The same was reported on {nodes}, so the steps apply there too.", nodes=listed(nodes))
     elif not facts:
         note = Phrase("It happened {count} times.", count=len(earlier) + 1)
-    elif any(tested.kind == CauseKind.COMPARED.value for finding in earlier for tested in finding.claim.tested):
+    elif any(map(is_only_compared, earlier)):
         note = Phrase("The first and the latest were investigated; the others have the same result and messages.")
     else:
         note = Phrase("")
-    incidents = {number for finding in (latest, *earlier) for number in finding.claim.incidents}
     quoted = earlier if nodes else earlier[:1]
     proof = tuple(line for finding in quoted for line in finding.evidence[:1])
     return latest._replace(
         parts=(*latest.parts, Part(Aspect.CAUSE, note)),
         evidence=(*latest.evidence, *proof),
-        claim=latest.claim._replace(
-            facts=facts, incidents=tuple(sorted(incidents)), nodes=(*latest.claim.nodes, *nodes)
-        ),
+        claim=claim._replace(nodes=(*claim.nodes, *nodes)),
     )
+
+
+def joined_claims(kept: Claim, *dropped: Claim) -> Claim:
+    """Return a claim with the facts and incidents of the claims that it replaces."""
+    claims = kept, *dropped
+    opening = {fact_id for claim in claims for fact_id in claim.placed_by if fact_id not in claim.sequel_to}
+    return kept._replace(
+        facts=_union(claim.facts for claim in claims),
+        placed_by=_union(claim.placed_by for claim in claims),
+        sequel_to=tuple(fact_id for fact_id in _union(claim.sequel_to for claim in claims) if fact_id not in opening),
+        incidents=tuple(sorted({number for claim in claims for number in claim.incidents})),
+    )
+
+
+def _union(groups: Iterable[tuple[str, ...]]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(chain.from_iterable(groups)))
 
 
 def _with_cleanups(data: ClusterData, finding: Finding, merged_failures: Sequence[Failure]) -> Finding:

@@ -39,6 +39,11 @@ def are_investigated_together(data: ClusterData, first: Failure, second: Failure
     return are_of_one_incident(data, first, second) and is_repeat(data, first.operations[-1], second.first)
 
 
+def is_only_compared(finding: Finding) -> bool:
+    """Say whether a finding takes its cause from the ends of its series."""
+    return any(tested.kind == CauseKind.COMPARED.value for tested in finding.claim.tested)
+
+
 def cause_key(finding: Finding) -> tuple[str | None, ...]:
     """Return a key that is equal for findings about failures with the same cause."""
     rule_clauses = (

@@ -49,11 +49,6 @@ def end_parts(facts: Iterable[Fact]) -> list[Part]:
     return [Part(Aspect.IMPACT, statement.sentence, facts=statement.facts) for statement in statements]
 
 
-def ids_of(*facts: Fact | None) -> tuple[str, ...]:
-    """Return the distinct ids of the facts. A fact about a node that is known only by its number has no id."""
-    return tuple(dict.fromkeys(fact.id for fact in facts if fact and fact.id))
-
-
 def awaiting_fencing_part(data: ClusterData, node: str) -> Part:
     """Return the part that says which resources cannot be recovered until a node is fenced."""
     sentence = Phrase(

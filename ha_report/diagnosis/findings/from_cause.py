@@ -12,6 +12,7 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, Message
 from ha_report.diagnosis.causes.decide import decide
 from ha_report.diagnosis.causes.service_endings import was_ended_from_outside
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
+from ha_report.diagnosis.findings.new_claim import claim_on
 from ha_report.diagnosis.findings.remedy import FindingFrame, remedy_for, service_config_files
 from ha_report.diagnosis.findings.title import open_question_of, quotation_clause, title_of_trouble
 from ha_report.knowledge.confidence import CERTAIN, POSSIBLE, shown_confidence
@@ -19,6 +20,7 @@ from ha_report.logs.lines.citations import cite
 from ha_report.logs.lines.message_clarity import Clarity
 from ha_report.logs.lines.message_form import is_mentioned, without_varying_numbers
 from ha_report.results.finding import Aspect, Basis, Depth, Finding, Part, Tested
+from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles.from_failures import UNKNOWN_FENCE_AGENT
 from ha_report.troubles.model import Trouble, TroubleKind
@@ -26,6 +28,7 @@ from ha_report.wording.phrases import listed
 
 _MAX_OTHER_FAULTS = 3  # sentences
 _MAX_NODES = 3  # nodes whose lines are quoted
+_NO_FRAME = FindingFrame()
 
 
 def with_support(offer: Cause, draft: Finding) -> Cause:
@@ -46,26 +49,55 @@ def draft_for(offer: Cause) -> Finding:
     )
 
 
-def investigate_draft(
+def decided_finding(
     data: ClusterData,
-    offer: Cause,
-    draft: Finding,
     trouble: Trouble,
-    frame: FindingFrame,
-    symptom_match: FoundSymptom | None = None,
+    draft: Finding,
+    *offers: Cause,
+    frame: FindingFrame = _NO_FRAME,
+    match: FoundSymptom | None = None,
 ) -> Finding:
-    """Decide between a rule's `offer` and the other causes of a trouble, and word the finding.
+    """Decide between a rule's `offers` and the other causes of a trouble, and word the finding.
 
-    `draft` has the subject, lines and usual steps, but no title.  `symptom_match` is the row that triggered the rule.
+    `draft` has the lines and steps that hold for every offer, but no title, cause or confidence.  The draft on a state
+    may leave its subject and time to the trouble.  `match` is the row that triggered the rule.
     """
-    decision = decide(data, trouble, with_support(offer, draft), symptom_match)
-    return completed(data, draft, decision, frame)._replace(title=title_of_trouble(decision, frame))
+    return worded(data, draft, decision_on(data, trouble, draft, *offers, match=match), frame)
+
+
+def decision_on(
+    data: ClusterData, trouble: Trouble, draft: Finding, *offers: Cause, match: FoundSymptom | None = None
+) -> Decision:
+    """Put a rule's offers to the table.  The lines and steps of each precede those of the draft."""
+    supported = []
+    for offer in offers:
+        lines = tuple(dict.fromkeys((*offer.evidence, *draft.evidence)))
+        sources = tuple(Source(line.file, line.line) for line in lines)
+        fix, verify = (*offer.fix, *draft.remedy), offer.verify or draft.verify
+        supported.append(offer._replace(evidence=lines, sources=sources, fix=fix, verify=verify))
+    return decide(data, trouble, *supported, match=match)
+
+
+def worded(data: ClusterData, draft: Finding, decision: Decision, frame: FindingFrame) -> Finding:
+    """Return the finding for the result of `decision_on`."""
+    trouble, offer = decision.trouble, decision.offer
+    if trouble.is_state and not (draft.resource or draft.node or draft.time):
+        draft = draft._replace(resource=trouble.resource or None, node=trouble.node, time=utc(trouble.time_us))
+    draft = draft._replace(
+        node=offer.node or draft.node, evidence=offer.evidence, remedy=offer.fix, verify=offer.verify
+    )
+    return completed(data, draft, decision, frame, title_of_trouble(decision, frame))
 
 
 def completed(
-    data: ClusterData, draft: Finding, decision: Decision, frame: FindingFrame, peers: Sequence[Decision] = ()
+    data: ClusterData,
+    draft: Finding,
+    decision: Decision,
+    frame: FindingFrame,
+    title: str,
+    peers: Sequence[Decision] = (),
 ) -> Finding:
-    """Complete a rule's draft, except for its title.  `peers` are the decisions on the same trouble on other nodes.
+    """Complete a rule's draft.  `peers` are the decisions on the same trouble on other nodes.
 
     A cause that is not the rule's own replaces the draft's explanation and open questions.
     """
@@ -75,9 +107,11 @@ def completed(
     tested = []
     for other in decision.considered:
         words = other.quotation.words if other.quotation else other.clause
+        if other is cause and not words:
+            words = Phrase("the reason is not known")
         if words:
             tested.append(Tested(other.kind.value, shown_confidence(other.confidence), words, is_chosen=other is cause))
-    claim = draft.claim._replace(basis=cause.basis, tested=tuple(tested))
+    claim = claim_on(data, decision.trouble, draft.claim)._replace(basis=cause.basis, tested=tuple(tested))
     parts, verify = draft.parts, draft.verify
     if not cause.rests_on_rule:
         messages = (peer.row.message.source for peer in peers if peer.row and peer.row.message)
@@ -92,15 +126,18 @@ def completed(
         draft = draft._replace(
             symptom=symptom.id, references=(f"{symptom.id}: {symptom.versions}", *symptom.references)
         )
+    parts = (*quotations, *parts, *_supporting_parts(decision), *_uncollected_files_note(data, decision))
+    quoted = tuple(part.words for part in parts if part.words and is_mentioned(part.words, title))
     return draft._replace(
+        title=title,
         confidence=cause.confidence,
         cause=cause.details,
         open_question=open_question_of(decision, names_change=bool(frame.occasion)),
-        parts=(*quotations, *parts, *_supporting_parts(decision), *_uncollected_files_note(data, decision)),
+        parts=parts,
         evidence=tuple(evidence),
         remedy=remedy_for(data, decision, frame, draft, peers),
         verify=verify,
-        claim=claim,
+        claim=claim._replace(quoted=quoted),
     )
 
 
@@ -213,7 +250,7 @@ def _agent_name(trouble: Trouble) -> str | None:
 def _uncollected_files_note(data: ClusterData, decision: Decision) -> Iterator[Part]:
     """Yield a note about protected files that were not collected and might reveal the cause."""
     trouble = decision.trouble
-    if decision.fact or decision.cause.basis.names_cause or not trouble.lasts or not trouble.node:
+    if trouble.is_state or decision.fact or decision.cause.basis.names_cause or not (trouble.lasts and trouble.node):
         return
     files = service_config_files(data, trouble, only_protected=True)
     if files and not was_ended_from_outside(data, trouble):

@@ -20,24 +20,24 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision
 from ha_report.diagnosis.causes.decide import decide, precedence_of
 from ha_report.diagnosis.causes.trigger import trigger_clause, trigger_of, trigger_parts, with_trigger_step
 from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, series_ends_by_failure
-from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_support
+from ha_report.diagnosis.findings.from_cause import completed, decided_finding, draft_for, with_support
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import open_question_of, title_of_failures
-from ha_report.diagnosis.impact.from_facts import with_explained_facts
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
 from ha_report.diagnosis.impact.untested_repairs import untested_repair_step
-from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.of_failures import failure_ids
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.last_state import resource_location
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
 from ha_report.history.run_gaps import is_superseded
-from ha_report.knowledge.confidence import CERTAIN, LIKELY, rank_of
+from ha_report.knowledge.confidence import CERTAIN, rank_of
 from ha_report.logs.lines.message_form import is_mentioned
-from ha_report.results.finding import Aspect, Finding, Part, Tested
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.times import microseconds, utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
+from ha_report.troubles.from_states import as_state
 from ha_report.wording.phrases import format_date_time, listed
 
 _MAX_EVIDENCE_LINES = 12
@@ -78,7 +78,7 @@ def findings_on(
     """
     reusable = _reusable_findings(data, failures, conclude, consequences_of)
     for group, first in reusable:
-        yield _draft(data, group, _repeat_finding(data, group, first), consequences_of(group))
+        yield _repeat_finding(data, group, first, consequences_of(group))
     if not reusable:
         yield from _investigate_failures(data, failures, conclude, consequences_of)
 
@@ -134,24 +134,28 @@ def _series_findings_cache(_data: ClusterData) -> dict[Hashable, list[Finding]]:
     return {}
 
 
-def _repeat_finding(data: ClusterData, failures: list[Failure], first: Finding) -> Finding:
+def _repeat_finding(
+    data: ClusterData, failures: list[Failure], first: Finding, consequences: Iterable[Failure]
+) -> Finding:
     """Return a finding that marks `failures` as repeats of `first`, without investigating them."""
     time_us = microseconds(first.time) if first.time else None
     clause = Phrase(
         "its result and messages are the same as at {time}",
         time=format_date_time(time_us),
     )
-    chosen = (tested for tested in first.claim.tested if tested.is_chosen)
-    tested = (Tested(CauseKind.COMPARED.value, LIKELY, clause, is_chosen=True), *chosen)
-    return Finding(
+    offer = Cause(CauseKind.COMPARED, first.basis, first.confidence, clause, headline=failure_title(failures, clause))
+    conclusion = Finding(
         severity=first.severity,
-        confidence=first.confidence,
-        title=failure_title(failures, clause),
         remedy=_steps_still_needed(data, failures, cleanup_steps(data, failures)),
         symptom=first.symptom,
-        claim=first.claim._replace(tested=tested, facts=(), over_us=end_of_failures(data, failures)),
+        claim=first.claim._replace(facts=(), over_us=end_of_failures(data, failures)),
         parts=tuple(Part(part.aspect, "", words=part.words) for part in first.parts if part.words),
     )
+    draft = _draft(data, failures, conclusion, consequences)
+    trouble = as_state(from_failures.trouble_of_failure(data, failures[0]), facts=draft.claim.facts)
+    finding = decided_finding(data, trouble, draft, offer)
+    chosen = (tested for tested in first.claim.tested if tested.is_chosen)
+    return finding._replace(claim=finding.claim._replace(tested=(*finding.claim.tested, *chosen)))
 
 
 def _investigate_failures(
@@ -188,17 +192,18 @@ def _finding_of(
     earlier: Sequence[Failure] = (),
 ) -> Finding:
     """Word the decision on failures that have one cause."""
-    finding = completed(data, draft, decision, _frame(data, failures, decision.cause), peers)
-    if trigger := trigger_of(data, decision):
+    trigger = trigger_of(data, decision)
+    title = title_of_failures(data, failures, decision, trigger)
+    finding = completed(data, draft, decision, _frame(data, failures, decision.cause), title, peers)
+    if trigger:
         finding = finding._replace(
             parts=(*finding.parts, *trigger_parts(data, trigger, decision.trouble)),
             remedy=with_trigger_step(data, finding.remedy, trigger, decision),
             open_question=open_question_of(decision, names_change=bool(trigger_clause(trigger, decision))),
         )
-    title = title_of_failures(data, failures, decision, trigger)
     faults = filter(None, (decision.row, decision.cause, decision.fact))
     also_on = [node for fault in faults for node in fault.also_on]
-    return _with_consequences(data, [*earlier, *failures], finding._replace(title=title), also_on)
+    return _with_consequences(data, [*earlier, *failures], finding, also_on)
 
 
 def finding_from(data: ClusterData, failures: list[Failure], offer: Cause, earlier: Sequence[Failure] = ()) -> Finding:
@@ -284,8 +289,11 @@ def _draft(
 ) -> Finding:
     """Add the resource, node, time and log lines of the failures to a rule's conclusion."""
     lines = [line for failure in failures for line in _failure_evidence(data, failure)]
-    lines += [line for failure in consequences for line in result_lines(data, failure)]
-    return with_explained_facts(conclusion, (failed_facts(data).get(failure) for failure in failures))._replace(
+    followed = list(consequences)
+    lines += [line for failure in followed for line in result_lines(data, failure)]
+    facts = *conclusion.claim.facts, *failure_ids(data, failures)
+    return conclusion._replace(
+        claim=conclusion.claim._replace(facts=facts, failures=failure_ids(data, followed)),
         resource=failures[0].first.resource,
         node=failures[0].node,
         time=utc(failures[0].time_us),

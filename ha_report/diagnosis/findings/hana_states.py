@@ -15,8 +15,9 @@ from ha_report.diagnosis.advice import Command, cleanup, sap, watch_attributes
 from ha_report.diagnosis.advice.hana import registration_steps, steps_without_primary
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
-from ha_report.diagnosis.findings.from_cause import draft_for
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import finding_from
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.promotion_waits import former_primary, refusal_finding
 from ha_report.diagnosis.findings.replication_gaps import gap_finding, latest_gaps, network_parts
 from ha_report.history.last_state import is_node_up
@@ -25,6 +26,9 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.troubles.from_replicas import trouble_of_gap
+from ha_report.troubles.from_states import trouble_of_state
+from ha_report.troubles.model import TroubleKind
 from ha_report.vendors.hana_replication import (
     PRIMARY,
     SECONDARY,
@@ -97,16 +101,13 @@ def _with_failures(data: ClusterData, database: HanaDatabase, sites: Sequence[Ha
     is_consequence = is_stopped_secondary and any(
         not is_cleaned_up(data, failure) for failure in failures_at(data, str(database.resource), sites[0].node)
     )
-    gap_ids = (gap.id for gap in lasting_gaps(data, database.name) if gap.copy.node == sites[0].node)
-    return draft_for(state)._replace(
-        title=state.clause,
-        cause=state.details,
-        severity="warning",
-        confidence=CERTAIN,
-        node=state.node or sites[0].node,
-        parts=(*state.parts, Part(Aspect.MEANING, _NO_FAILOVER)),
-        claim=Claim(lacks_redundancy=not is_consequence, trouble_id=next(gap_ids, None)),
+    troubles = (
+        trouble_of_gap(data, gap) for gap in lasting_gaps(data, database.name) if gap.copy.node == sites[0].node
     )
+    trouble = next(troubles, None) or trouble_of_state(TroubleKind.REPLICATION, node=sites[0].node)
+    offer = state._replace(confidence=CERTAIN, parts=(*state.parts, Part(Aspect.MEANING, _NO_FAILOVER)))
+    draft = Finding(severity="warning", node=sites[0].node, claim=Claim(lacks_redundancy=not is_consequence))
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _follows_from_state(data: ClusterData, failure: Failure, site: HanaSite) -> bool:
@@ -155,11 +156,12 @@ def _unregistered(data: ClusterData, database: HanaDatabase, former: HanaSite, p
 
 
 def _no_takeover(data: ClusterData, resource: str, secondary: Copy) -> Finding:
-    return refusal_finding(data, resource, secondary)._replace(
+    draft = Finding(
         parts=(*network_parts(data, secondary), *_dead_link_parts(data)),
         evidence=(*quotes(data, secondary.sources[:1]), *status_line_of(data, "SFAIL")),
         remedy=tuple(steps_without_primary(data, secondary, former_primary(data, resource))),
     )
+    return refusal_finding(data, [resource], secondary, draft)
 
 
 def _standalone(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Cause:
@@ -222,10 +224,13 @@ def _no_secondary(data: ClusterData, database: HanaDatabase, sites: Sequence[Han
 
 
 def _two_primaries(data: ClusterData, database: HanaDatabase, sites: Sequence[HanaSite]) -> Finding:
-    return Finding(
-        confidence=LIKELY,
-        title=Phrase("HANA runs as a primary on both {nodes}", nodes=listed(site.node for site in sites)),
-        cause=Phrase("Nothing is replicated, and each site may have changes that the other lacks."),
+    trouble = trouble_of_state(TroubleKind.REPLICATION)
+    offer = state_cause(
+        Phrase("HANA runs as a primary on both {nodes}", nodes=listed(site.node for site in sites)),
+        LIKELY,
+        Phrase("Nothing is replicated, and each site may have changes that the other lacks."),
+    )
+    draft = Finding(
         evidence=(
             *quotes(data, [source for site in sites for source in site.sources]),
             *status_line_of(data, f"hana_{database.sid}_roles", ":P:"),
@@ -236,6 +241,7 @@ def _two_primaries(data: ClusterData, database: HanaDatabase, sites: Sequence[Ha
             Phrase("Register neither site until you know which one the clients have written to."),
         ),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _dead_link_parts(data: ClusterData) -> Iterator[Part]:

@@ -1,31 +1,29 @@
-"""Names the last changes to the cluster's own set-up before a finding.  What was done to a service is in its evidence."""
+"""Chooses among a trouble's recent changes those to the cluster's own set-up that bear on its finding."""
 
-from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from operator import attrgetter
 
-from ha_report.cluster.changes.all_changes import changes_of
 from ha_report.cluster.changes.model import COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
-from ha_report.cluster.changes.net_changes import net_changes
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import members_in, parents_of
 from ha_report.cluster.config.service_names import matches_program_name
-from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, quotes
+from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name, has_name
-from ha_report.cluster.operations.failed_and_healthy_periods import last_good_start
 from ha_report.cluster.time_tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
-from ha_report.diagnosis.causes.preceding_events import onset_of
+from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.placement.cib.values import is_true
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.times import SECOND, end_of_moment, microseconds
+from ha_report.times import SECOND
 from ha_report.translation import Phrase
+from ha_report.troubles.decided import trouble_of_finding
+from ha_report.troubles.model import Trouble
 from ha_report.wording.phrases import format_date_time, format_time, listed
 
-_MAX_REPORTED, _MAX_EXAMINED, _MAX_RESOURCES = 3, 2000, 20
+_MAX_REPORTED, _MAX_RESOURCES = 3, 20
 _AFFECTS_STACK = lazy_compile(
     r"corosync|pacemaker|knet|kronosnet|libqb|\bsbd\b|fence[-_]|heartbeat|^linux-image|^kernel(?:-core|-default)?$|/etc/hosts\b"
     r"|^(?:reboot|shutdown|poweroff|halt|ip6?tables|nft|firewall-cmd|ufw|ifdown|nmcli|date|timedatectl|hostnamectl)(?: |$)"
@@ -37,12 +35,14 @@ _FENCING_PROPERTY = lazy_compile(r"property (?:stonith|fencing|priority-fencing|
 
 def with_changes(data: ClusterData, finding: Finding) -> Finding:
     """Add the last changes to what a finding is about.  The same change on several nodes is named once."""
-    if not _can_follow_change(finding) or not changes_of(data):
+    trouble = trouble_of_finding(data, finding)
+    if trouble is None or not _can_follow_change(finding, trouble):
         return finding
-    begin_us, end_us = _period(data, finding)
+    recent, end_us = evidence_on(data, trouble).recent_changes
+    if not recent:
+        return finding
     names = [base_name(name) for name in (finding.resource, *finding.claim.resources[:_MAX_RESOURCES]) if name]
     resources = {*names, *(parent.id for name in names for parent in parents_of(data, name))}
-    recent = _changes_between(changes_of(data), begin_us, end_of_moment(end_us))
     related = [change for change in recent if _concerns(finding, resources, change, end_us)]
     if finding.resource and finding.claim.topic is not Topic.FAULT:  # nothing failed, so it has no evidence
         related += _stop_commands(data, finding, names[0], recent)
@@ -54,36 +54,13 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
     return finding._replace(parts=(*finding.parts, *(_change_part(data, group, end_us) for group in last)))
 
 
-def _can_follow_change(finding: Finding) -> bool:
+def _can_follow_change(finding: Finding, trouble: Trouble) -> bool:
     claim = finding.claim
-    if claim.is_about_future or claim.depth is Depth.ADVICE or claim.topic in (Topic.MISSING_DATA, Topic.OLD_RECORD):
+    if claim.depth is Depth.ADVICE or claim.topic is Topic.OLD_RECORD:
         return False
     if claim.topic is Topic.HELD_BACK:  # its chain of reasons may have the change, and none costs quorum
         return not (claim.includes_quorum or any(part.aspect is Aspect.CHANGED for part in finding.parts))
-    return finding.time is not None
-
-
-def _period(data: ClusterData, finding: Finding) -> tuple[int, int]:
-    """Return when a change can have led to a finding: for a resource, since its last good start."""
-    if finding.time is None:
-        return START_OF_TIME, END_OF_TIME
-    end_us = microseconds(finding.time)
-    if finding.resource is None:
-        return end_us - RECENT_CHANGE, end_us
-    resource = base_name(finding.resource)
-    if finding.claim.topic is Topic.FAULT:
-        end_us = onset_of(data, resource, end_us)
-    return last_good_start(data, resource, None, end_us) or START_OF_TIME, end_us
-
-
-def _changes_between(changes: Sequence[Change], begin_us: int, end_us: int) -> list[Change]:
-    """Return the net changes of a period, including new kernels whose reboot was requested in it."""
-    first, last = (bisect_right(changes, time_us, key=attrgetter("time_us")) for time_us in (begin_us, end_us))
-    recent = net_changes(changes[max(first, last - _MAX_EXAMINED) : last])
-    later = changes[last : bisect_right(changes, end_us + RECENT_COMMAND, key=attrgetter("time_us"))]
-    recent += [change for change in later if change.kind == KERNEL and change.since_us and change.since_us <= end_us]
-    edits = {change.command for change in recent if change.kind == FILE}  # these name their command
-    return [change for change in recent if not (change.kind == COMMAND and change.command in edits)]
+    return trouble.time_us is not None
 
 
 def _concerns(finding: Finding, resources: set[str], change: Change, end_us: int) -> bool:

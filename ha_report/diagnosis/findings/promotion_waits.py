@@ -19,18 +19,20 @@ from ha_report.diagnosis.advice import (
     unlock_postgresql,
     watch_attributes,
 )
-from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.decide import decide
+from ha_report.diagnosis.causes.cause import Cause
+from ha_report.diagnosis.causes.decide import cause_from_evidence
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import unpromoted_clause
+from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import promotion_obstacles
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_node_up
 from ha_report.history.remaining_effects import is_cleaned_up
-from ha_report.knowledge.confidence import CERTAIN, POSSIBLE
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.status_lines import status_lines_with_marks
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
-from ha_report.times import utc
+from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.from_failures import trouble_of_failure
 from ha_report.troubles.from_replicas import trouble_of_replica
@@ -39,10 +41,10 @@ from ha_report.wording.copy_sentences import copy_label
 from ha_report.wording.phrases import listed
 
 
-def wait_finding(data: ClusterData, resource: str) -> Finding | None:
+def wait_finding(data: ClusterData, resource: str, dependents: Sequence[str]) -> Finding | None:
     """Return why the agent promotes no copy, if the state of the copies explains that."""
     if nodes := awaited_nodes(data, resource):
-        return _bootstrap_finding(data, resource, nodes)
+        return _bootstrap_finding(data, [resource, *dependents], nodes)
     refused, former = refused_copies(data, resource), former_primary(data, resource)
     if not refused or former is None:
         return None
@@ -50,9 +52,14 @@ def wait_finding(data: ClusterData, resource: str) -> Finding | None:
         "Do not force a promotion unless {former} is lost for good: what only {former} has would be lost.",
         former=former,
     )
-    return refusal_finding(data, resource, refused[0])._replace(
-        remedy=(*_steps_to_bring_back(data, resource, former), warning, *_steps_to_follow(data, resource, refused[0]))
+    copy = refused[0]
+    lag = _lag_cause(data, resource, copy)
+    draft = Finding(
+        parts=tuple(_lag_parts(data, copy, lag)),
+        evidence=copy_proof(data, copy),
+        remedy=(*_steps_to_bring_back(data, resource, former), warning, *_steps_to_follow(copy, lag)),
     )
+    return refusal_finding(data, [resource, *dependents], copy, draft)
 
 
 def former_primary(data: ClusterData, resource: str) -> str | None:
@@ -67,53 +74,59 @@ def waits_for_failed_start(data: ClusterData, resource: str) -> bool:
     return node is not None and bool(refused_copies(data, resource)) and "start" in _failed_on(data, resource, node)
 
 
-def refusal_finding(data: ClusterData, resource: str, copy: Copy) -> Finding:
-    """Return the finding that a stale copy may not take over, without steps."""
-    return _draft(data, resource)._replace(
-        title=Phrase(
+def refusal_finding(data: ClusterData, names: Sequence[str], copy: Copy, draft: Finding) -> Finding:
+    """Return the finding that a stale copy may not take over.  `names` are its resource and those that wait for it."""
+    resource = names[0]
+    offer = state_cause(
+        Phrase(
             "{state}: {node} is out of sync ({sync}), so it may not take over",
             state=unpromoted_clause(data, resource),
             node=copy.node,
             sync=copy_label(data, copy),
         ),
-        cause=Phrase(
+        CERTAIN,
+        Phrase(
             "The agent refuses on purpose: {node|the former primary} may have changes that were not replicated.",
             node=former_primary(data, resource),
         ),
-        node=copy.node,
-        parts=tuple(_lag_parts(data, resource, copy)),
-        evidence=copy_proof(data, copy),
     )
+    return _unpromoted_finding(data, names, copy.node, draft, offer)
 
 
-def _bootstrap_finding(data: ClusterData, resource: str, nodes: Sequence[str]) -> Finding:
-    return _draft(data, resource)._replace(
-        title=Phrase(
+def _bootstrap_finding(data: ClusterData, names: Sequence[str], nodes: Sequence[str]) -> Finding:
+    resource = names[0]
+    offer = state_cause(
+        Phrase(
             "{state}: its agent is waiting for the last commit of {nodes} before it bootstraps Galera",
             state=unpromoted_clause(data, resource),
             nodes=listed(nodes),
         ),
-        cause=Phrase(
+        CERTAIN,
+        Phrase(
             "The node with the newest data must start first, and no running copy is marked safe to bootstrap. So each must"
             " report, but {resource} is not running on {nodes}.",
             resource=resource,
             nodes=listed(nodes),
         ),
+    )
+    draft = Finding(
         evidence=status_lines_with_marks(data, "", GALERA.position.format(resource)),
         remedy=tuple(chain(*dict.fromkeys(tuple(_steps_to_bring_back(data, resource, node)) for node in nodes))),
     )
+    return _unpromoted_finding(data, names, None, draft, offer)
 
 
-def _draft(data: ClusterData, resource: str) -> Finding:
-    outages = [fact for fact in facts_of_resource(data, resource, FactKind.NOT_PROMOTED) if fact.lasts]
+def _unpromoted_finding(
+    data: ClusterData, names: Sequence[str], node: str | None, draft: Finding, offer: Cause
+) -> Finding:
+    outages = [fact for fact in facts_of_resource(data, names[0], FactKind.NOT_PROMOTED) if fact.lasts]
     since_us = outages[-1].span[0] if outages and outages[-1].time_us else None
-    return Finding(
-        confidence=CERTAIN,
-        resource=resource,
-        time=utc(since_us or None),
+    trouble = trouble_of_refusal(data, names, node=node, time_us=since_us or None)
+    draft = draft._replace(
         verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
-        claim=Claim(resources=(resource,)),
+        claim=Claim(resources=tuple(names)),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _steps_to_bring_back(data: ClusterData, resource: str, node: str) -> Iterator[str]:
@@ -138,7 +151,7 @@ def _steps_to_bring_back(data: ClusterData, resource: str, node: str) -> Iterato
 
 
 def _stated_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
-    cause = decide(data, trouble, Cause(CauseKind.RULE, Basis.NONE, POSSIBLE, "")).cause
+    cause = cause_from_evidence(data, trouble)
     return cause if cause.basis.names_cause and cause.confidence == CERTAIN else None
 
 
@@ -154,9 +167,9 @@ def _lag_cause(data: ClusterData, resource: str, copy: Copy) -> Cause | None:
     return _stated_cause(data, trouble_of_replica(data, resource, copy.node, copy.since_us, lasts=False))
 
 
-def _steps_to_follow(data: ClusterData, resource: str, copy: Copy) -> Iterator[str]:
+def _steps_to_follow(copy: Copy, cause: Cause | None) -> Iterator[str]:
     """Yield a reminder that the return of the primary does not repair the replication."""
-    if cause := _lag_cause(data, resource, copy):
+    if cause:
         yield Phrase(
             "Once the primary is back, check that {node} follows it. If it does not, fix what stopped it: {why}.",
             node=copy.node,
@@ -164,9 +177,9 @@ def _steps_to_follow(data: ClusterData, resource: str, copy: Copy) -> Iterator[s
         )
 
 
-def _lag_parts(data: ClusterData, resource: str, copy: Copy) -> Iterator[Part]:
+def _lag_parts(data: ClusterData, copy: Copy, cause: Cause | None) -> Iterator[Part]:
     """Yield why a refused copy had fallen behind."""
-    if cause := _lag_cause(data, resource, copy):
+    if cause:
         sentence = Phrase("{node} had stopped following because {why}.", node=copy.node, why=cause.clause)
         yield Part(Aspect.CAUSE, sentence, quotes(data, [cause.message.source] if cause.message else cause.sources))
 

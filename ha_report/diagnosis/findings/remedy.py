@@ -30,6 +30,7 @@ class FindingFrame(NamedTuple):
     before: tuple[str, ...] = ()  # the steps before the fix
     after: tuple[str, ...] = ()
     occasion: str = ""  # what was done just before, as the end of the title
+    heading: Phrase | None = None  # what happened, as the beginning of the title
 
 
 def remedy_for(
@@ -37,7 +38,7 @@ def remedy_for(
 ) -> tuple[str, ...]:
     """Return the remedy.  The fix for a confirmed fault replaces the steps that look for one."""
     trouble, cause = decision.trouble, decision.cause
-    if cause.kind is CauseKind.STATE and not decision.fact:
+    if cause.kind in (CauseKind.STATE, CauseKind.COMPARED) and not decision.fact:
         return draft.remedy
     advice = _program_advice_steps(decision)
     if cause.fix and cause.symptom is None and not cause.rests_on_rule:

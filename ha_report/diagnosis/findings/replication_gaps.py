@@ -13,7 +13,7 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copy_proof
 from ha_report.diagnosis.advice.replicas import show_replication
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
@@ -53,13 +53,11 @@ def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
         parts=(*network_parts(data, gap.copy), *_risk_parts(data, gap)),
         remedy=() if gap.end_us else (step, command),
         verify=(Phrase("{node} must follow the primary again:", node=gap.copy.node), command),
-        claim=Claim(
-            depth=Depth.FAILURE, over_us=repaired_us(data, gap), lacks_redundancy=gap.end_us is None, trouble_id=gap.id
-        ),
+        claim=Claim(depth=Depth.FAILURE, over_us=repaired_us(data, gap), lacks_redundancy=gap.end_us is None),
     )
     offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
     frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why))
-    return investigate_draft(data, offer, draft, trouble_of_gap(data, gap), frame)
+    return decided_finding(data, trouble_of_gap(data, gap), draft, offer, frame=frame)
 
 
 def _risk_parts(data: ClusterData, gap: ReplicationGap) -> Iterator[Part]:

@@ -15,8 +15,10 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.replica_symptoms import replica_symptom
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.causes.symptom_search import symptom_for
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.trouble_context import lasting_outages
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Basis, Claim, Finding
 from ha_report.translation import Phrase
@@ -39,22 +41,25 @@ def stalled_promotions(data: ClusterData) -> Iterator[Finding]:
             yield from filter(None, [first_stalled(data, joining, draft)])
 
 
-def first_stalled(data: ClusterData, instances: Sequence[ResourceState], draft: Finding) -> Finding | None:
+def first_stalled(
+    data: ClusterData, instances: Sequence[ResourceState], draft: Finding, details: str = ""
+) -> Finding | None:
     """Return `stalled_finding` for the first instance that has one."""
     findings = (
-        stalled_finding(data, _OPERATIONS[instance.role], draft._replace(node=instance.node))
+        stalled_finding(data, _OPERATIONS[instance.role], draft._replace(node=instance.node), details)
         for instance in instances
         if instance.role in _OPERATIONS
     )
     return next(filter(None, findings), None)
 
 
-def stalled_finding(data: ClusterData, operation: str, draft: Finding) -> Finding | None:
+def stalled_finding(data: ClusterData, operation: str, draft: Finding, details: str) -> Finding | None:
     """Complete `draft` with the fault that its server states, or else with the edit that preceded the operation."""
     resource, node = draft.resource, draft.node
     if not (resource and node and resource in replicated_resources(data)):
         return None
-    if (trouble := trouble_of_pending(data, resource, node, operation)) is None:
+    context = lasting_outages(data, [resource, *draft.claim.resources])
+    if (trouble := trouble_of_pending(data, resource, node, operation, context)) is None:
         return None
     clause = Phrase(
         "The {operation} operation of {resource} has not finished on {node}",
@@ -65,16 +70,13 @@ def stalled_finding(data: ClusterData, operation: str, draft: Finding) -> Findin
     if found := _symptom_of(data, trouble, operation):
         frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why), after=(_COLLECT_AGAIN,))
         offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
-        return investigate_draft(data, offer, draft, trouble, frame, found)
+        return decided_finding(data, trouble, draft, offer, frame=frame, match=found)
     if (edited := _edited_file(data, trouble, node)) is None:
         return None
     step = Phrase("Review the last change to {path}, and undo it on every node if it is wrong.", path=edited.path)
-    return draft._replace(
-        title=Phrase("{title}, after {path} changed", title=clause, path=edited.path),
-        confidence=CAUSE_UNKNOWN,
-        evidence=(*quotes(data, [edited.source]), *draft.evidence),
-        remedy=(step, _COLLECT_AGAIN),
-    )
+    offer = state_cause(Phrase("{title}, after {path} changed", title=clause, path=edited.path), CAUSE_UNKNOWN, details)
+    offer = offer._replace(evidence=quotes(data, [edited.source]), fix=(step, _COLLECT_AGAIN))
+    return decided_finding(data, trouble, draft._replace(remedy=()), offer)
 
 
 def _symptom_of(data: ClusterData, trouble: Trouble, operation: str) -> FoundSymptom | None:

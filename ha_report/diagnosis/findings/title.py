@@ -9,6 +9,7 @@ from ha_report.cluster.operations.fenced_for_failure import decision_to_fence
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.trigger import Trigger, trigger_clause
+from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
@@ -53,6 +54,14 @@ def open_question_of(decision: Decision, *, names_change: bool) -> str | None:
 
 def title_of_trouble(decision: Decision, frame: FindingFrame) -> str:
     """Return the title of any other trouble, such as a lost node or a daemon's error."""
+    clause = cause_clause(decision, frame)
+    if frame.heading:
+        clause = with_reason(frame.heading, clause)
+    return clause + frame.occasion
+
+
+def cause_clause(decision: Decision, frame: FindingFrame) -> str:
+    """Return the words for the chosen cause, with the message that it quotes."""
     cause, row, trouble = decision.cause, decision.row, decision.trouble
     if cause.headline:
         title = cause.headline
@@ -66,7 +75,7 @@ def title_of_trouble(decision: Decision, frame: FindingFrame) -> str:
         )  # the row says what is down
     else:
         title = _with_quotation(frame.title_for(cause.clause), cause.quotation)
-    return title + frame.occasion
+    return title
 
 
 def _reasons(decision: Decision) -> Iterator[tuple[str, ProgramMessage | None]]:

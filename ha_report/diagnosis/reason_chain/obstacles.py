@@ -47,10 +47,10 @@ class Obstacles(NamedTuple):
         """Return the lines that prove `reasons`."""
         return [Source(reason.file or self.file, reason.line) for reason in reasons if reason.line]
 
-    def parts(self, data: ClusterData, title: str) -> tuple[Part, ...]:
-        """Return a part with evidence for each reason that is not already in the title."""
+    def parts(self, data: ClusterData, why: str = "") -> tuple[Part, ...]:
+        """Return a part with evidence for each reason that the clause `why` does not already give."""
         chain = merge_across_nodes((*self.links, *(link for root in self.roots for link in links_of(root))))
-        causes = [link for link in chain if link.kind != CHANGE and link.text not in title][:_MAX_LINKS]
+        causes = [link for link in chain if link.kind != CHANGE and link.text not in why][:_MAX_LINKS]
         changes = [link for link in chain if link.kind == CHANGE][:MAX_REASONS]
         return tuple(
             Part(aspect, link.text + ".", quotes(data, self.sources([link])), is_trigger=link.kind == CHANGE)

@@ -8,9 +8,11 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.operations.failure_wording import reported_reason
 from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_order import untimed_first
-from ha_report.diagnosis.claim_subjects import failures_of_each
+from ha_report.diagnosis.claim_subjects import explained_failures
 from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.findings.equal_failures import is_only_compared
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.placement.reasons.reason import PlacementAnswer, Reason
@@ -48,15 +50,16 @@ def _cause(data: ClusterData, reason: Reason, until_us: int | None) -> Reason | 
     if not matching:
         return None
     _, number = max(matching)
-    if finding := _findings_by_failure(data).get(number):
+    if finding := _findings_by_failure(data).get(failures(data)[number]):
         return Reason("failure", finding.title, proof=finding.evidence)
     reported = reported_reason(data, failures(data)[number])
     return Reason("failure", Phrase("The agent reported: {reason}", reason=reported)) if reported else None
 
 
 @per_cluster
-def _findings_by_failure(data: ClusterData) -> dict[int, Finding]:
-    """Map the index of each failure to the first finding that explains it."""
+def _findings_by_failure(data: ClusterData) -> dict[Failure, Finding]:
+    """Map each failure to the first finding that explains it."""
     findings = findings_of(data)
-    explained = list(zip(findings, failures_of_each(data, findings), strict=True))
-    return {number: finding for finding, numbers in reversed(explained) for number in numbers}
+    repeats = (repeat for finding in findings for repeat in finding.claim.repeats)
+    investigated = [*findings, *(repeat for repeat in repeats if not is_only_compared(repeat))]
+    return {failure: finding for finding in reversed(investigated) for failure in explained_failures(data, finding)}

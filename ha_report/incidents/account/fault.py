@@ -11,7 +11,6 @@ from ha_report.history.time_bounds import is_later
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Depth, Finding, Topic
-from ha_report.times import microseconds
 
 _LOSSES_OF_CONTACT = (
     FactKind.LINK_DOWN, FactKind.PING_LOST, FactKind.HUNG, FactKind.DAEMON_DIED, FactKind.SPLIT, FactKind.ABSENT,
@@ -85,7 +84,9 @@ def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Find
 def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> bool:
     """Say whether a finding of an incident is about its beginning, and not about what came of that."""
     onset, signs, troubles = _indexed_troubles(data, incident.number)
-    if not onset or onset[0].time_us is None or onset[0].how == Onset.UNKNOWN.value:  # nothing shows what came first
+    if (
+        incident.number is None or not onset or onset[0].time_us is None or onset[0].how == Onset.UNKNOWN.value
+    ):  # nothing shows what came first
         return True
     claimed = set(finding.claim.facts)
     explained = [troubles[fact_id] for fact_id in claimed if fact_id in troubles]
@@ -99,7 +100,16 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
         return False
     if explained:
         return onset[0].kind is not FactKind.FAILED and all(map(is_fencing, explained))
-    return finding.time is None or microseconds(finding.time) <= order_of(onset[-1]) + SETTLED
+    placing = (fact_id for fact_id in finding.claim.placed_by if fact_id not in finding.claim.sequel_to)
+    return not _opening_facts(data, incident.number).isdisjoint(placing)
+
+
+@per_window
+def _opening_facts(data: ClusterData, number: int) -> set[str]:
+    """Return the ids of an incident's onset, and of its facts that may have begun with that."""
+    onset, signs, _ = _indexed_troubles(data, number)
+    end_us = order_of(onset[-1]) + SETTLED
+    return signs | {fact.id for fact in incidents_of(data)[number - 1].facts if not is_later(fact.time_us, end_us)}
 
 
 @per_window

@@ -34,7 +34,9 @@ from ha_report.diagnosis.causes.address_attempts import (
 )
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.probes.can_start import start_faults
 from ha_report.diagnosis.probes.inquiry import Fault
 from ha_report.diagnosis.probes.interfaces import (
@@ -47,6 +49,7 @@ from ha_report.facts.of_failures import failed_facts
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.wording.phrases import listed
 
 
@@ -251,26 +254,28 @@ def _predicted_failure_findings(data: ClusterData) -> Iterator[Finding]:
         for problem, by_node in groups.items():
             nodes, faults = listed(by_node), list(by_node.values())
             proof = (line for fault in faults for line in fault.parts[0].proof)
-            yield Finding(
-                severity="warning",
-                confidence=CERTAIN if faults[0].rc else LIKELY,
-                title=Phrase(
+            trouble = trouble_of_state(resource=resource.id, node=next(iter(by_node)))
+            offer = state_cause(
+                Phrase(
                     "{resource} would fail to start on {nodes}: {lack}, and {unset} is not set",
                     resource=resource.id,
                     nodes=nodes,
                     lack=problem,
                     unset="cidr_netmask" if resource.parameters.get("nic") else "nic",
                 ),
-                cause=Phrase(
+                CERTAIN if faults[0].rc else LIKELY,
+                Phrase(
                     'A failover there would fail with "unknown error" ("not installed" in resource-agents 4.17 and later).'
                 ),
+            )
+            draft = Finding(
+                severity="warning",
                 parts=tuple(dict.fromkeys(part for fault in faults for part in fault.parts[1:])),
-                resource=resource.id,
-                node=next(iter(by_node)),
                 evidence=(*quotes(data, [resource.parameter_sources["ip"]]), *proof),
                 remedy=_fixes(faults),
                 verify=_no_route_verify_steps(nodes, address),
             )
+            yield decided_finding(data, trouble, draft, offer)
 
 
 @rule("ipaddr2-nic-missing")

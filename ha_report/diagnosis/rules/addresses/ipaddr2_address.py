@@ -25,14 +25,17 @@ from ha_report.cluster.nodes.node_network import (
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.diagnosis.advice import networking, reprobe_command, set_parameter, watch
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.trouble_context import lasting_outages
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import next_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
-from ha_report.results.finding import Claim, Finding
-from ha_report.times import utc
+from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.wording.phrases import listed
 
 _NOT_ANNOUNCED = lazy_compile(
@@ -81,23 +84,24 @@ def _only_address_finding(
     data: ClusterData, resource: ConfiguredResource, address: str, locations: list[tuple[str, str, Source]]
 ) -> Finding:
     places = listed(Phrase("{device} of {node}", device=device, node=node) for node, device, _ in locations)
-    return Finding(
-        severity="warning",
-        confidence=CERTAIN,
-        title=Phrase(
+    trouble = trouble_of_state(resource=resource.id, node=locations[0][0])
+    offer = state_cause(
+        Phrase(
             "{address} of {resource} is the only address on {places}",
             address=address,
             resource=resource.id,
             places=places,
         ),
-        cause=Phrase(
+        CERTAIN,
+        Phrase(
             "The agent requires a static address on the interface, in the same segment. While nic and cidr_netmask are"
             " set it works without one, but there are two risks. A second cluster address on the interface becomes a"
             " secondary address of the first and is removed with it, unless promote_secondaries is on. A node that"
             " does not run the address has no route into its segment."
         ),
-        resource=resource.id,
-        node=locations[0][0],
+    )
+    draft = Finding(
+        severity="warning",
         evidence=quotes(data, [*(source for _, _, source in locations), resource.parameter_sources["ip"]]),
         remedy=(
             Phrase(
@@ -113,6 +117,7 @@ def _only_address_finding(
             'IPaddr2, meta-data: "There must be at least one static IP address, which is not managed by the cluster"',
         ),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 @rule("status-disagrees")
@@ -167,9 +172,11 @@ def _interface_down_finding(
         commands = [networking.SET_UP.fill(nic=name)]
     else:
         commands = [networking.INTERFACE_COUNTERS.fill(nic=name), networking.CARRIER.fill(nic=name)]
-    return Finding(
-        confidence=CERTAIN,
-        title=Phrase(
+    trouble = trouble_of_state(
+        resource=resource.id, node=node, time_us=snapshot.time_us, context=lasting_outages(data, [resource.id])
+    )
+    offer = state_cause(
+        Phrase(
             "crm_mon shows {resource} started on {node}, but its interface {name} there is down: {address} cannot be"
             " reached",
             resource=resource.id,
@@ -177,13 +184,13 @@ def _interface_down_finding(
             name=name,
             address=assigned.address,
         ),
-        cause=Phrase(
+        CERTAIN,
+        Phrase(
             "The address is still on the interface, and the agent's monitor checks only that. In resource-agents 4.17"
             " and later it also checks the link (check_link_status)."
         ),
-        resource=resource.id,
-        node=node,
-        time=utc(snapshot.time_us),
+    )
+    draft = Finding(
         evidence=(*status_line_of(data, resource.id, node), *quotes(data, [interface.source, assigned.source])),
         remedy=(
             Phrase("On {node}:", node=node),
@@ -195,6 +202,7 @@ def _interface_down_finding(
         ),
         verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.fill(nic=name)),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _network_at_snapshot(data: ClusterData, snapshot: Snapshot, node: str) -> NodeNetwork | None:
@@ -228,17 +236,16 @@ def _missing_address_finding(
         cause += Phrase(", which has not run since the address was lost, or checks the wrong place.")
     else:
         cause += Phrase(": none is configured, so it never checks again.")
-    return Finding(
-        confidence=CERTAIN if status_lines and len(files) > 1 else LIKELY,
-        title=title,
-        cause=cause,
-        resource=resource.id,
-        node=node,
-        time=utc(snapshot.time_us),
+    trouble = trouble_of_state(
+        resource=resource.id, node=node, time_us=snapshot.time_us, context=lasting_outages(data, [resource.id])
+    )
+    offer = state_cause(title, CERTAIN if status_lines and len(files) > 1 else LIKELY, cause)
+    draft = Finding(
         evidence=(*status_lines, *lines, *quotes(data, [resource.parameter_sources["ip"]])),
         remedy=(Phrase("Let the cluster check the resource again:"), reprobe_command(data, resource.id)),
         verify=(Phrase("On {node}:", node=node), networking.ADDRESS_HELD.fill(ip=address), watch(data)),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 @rule("ipaddr2-not-announced")
@@ -252,7 +259,7 @@ def not_announced(data: ClusterData) -> Iterator[Finding]:
         if match := _NOT_ANNOUNCED.search(events[0].text):
             finding = _unannounced_finding(data, events[0], match["rc"])
             if announced_us := _next_start_us(data, events[-1]):
-                finding = finding._replace(claim=Claim(over_us=announced_us), remedy=(), verify=())
+                finding = finding._replace(claim=finding.claim._replace(over_us=announced_us), remedy=(), verify=())
             yield finding
 
 
@@ -277,24 +284,24 @@ def _unannounced_finding(data: ClusterData, event: Event, rc: str) -> Finding:
     ]
     if event.resource:
         remedy += switch_steps
-    return Finding(
-        severity="warning",
-        confidence=CAUSE_UNKNOWN,
-        title=Phrase(
+    trouble = trouble_of_state(resource=event.resource, node=event.node, time_us=event.time_us)
+    offer = state_cause(
+        Phrase(
             "{resource} started on {node}, but its address was not announced to the network (rc {rc}): other hosts may"
             " still send to the old node",
             resource=resource,
             node=event.node or Phrase("a node"),
             rc=rc,
         ),
-        cause=Phrase(
+        CAUSE_UNKNOWN,
+        Phrase(
             "The program that sends the announcement failed. Either it is not the arping variant that the agent"
             " expects, or it has no permission for raw sockets, or the interface has no link. The agent ignores this"
             " failure."
         ),
-        resource=event.resource,
-        node=event.node,
-        time=utc(event.time_us),
+    )
+    draft = Finding(
+        severity="warning",
         evidence=quotes(data, [event]),
         remedy=tuple(remedy),
         verify=(
@@ -306,3 +313,4 @@ def _unannounced_finding(data: ClusterData, event: Event, rc: str) -> Finding:
         ),
         references=("IPaddr2: arp_sender",),
     )
+    return decided_finding(data, trouble, draft, offer)

@@ -25,13 +25,15 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
 from ha_report.diagnosis.advice.nodes import remove_stray_address
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Basis, Claim, Finding
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.wording.phrases import listed
 
 _COLLISION = lazy_compile(r"address collision \S+ \[DAD\]|IPv6 duplicate address|dadfailed|duplicate address")
@@ -152,22 +154,25 @@ def _shared_address_risk_finding(data: ClusterData, address: str, resources: lis
     holders = _holders(data, address)
     is_up_twice, nodes = _is_up_twice(data, holders), listed(network.node for network, _ in holders)
     held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=nodes) if is_up_twice else ""
-    return Finding(
-        severity="error" if is_up_twice else "warning",
-        confidence=CERTAIN,
-        title=Phrase(
+    trouble = trouble_of_state(resource=resources[0].id)
+    offer = state_cause(
+        Phrase(
             "{resources} are configured with the same address {address}",
             resources=listed(resource.id for resource in resources),
             address=address,
         ),
-        cause=Phrase.joined([held, _SHARED_ADDRESS]),
-        resource=resources[0].id,
+        CERTAIN,
+        Phrase.joined([held, _SHARED_ADDRESS]),
+    )
+    draft = Finding(
+        severity="error" if is_up_twice else "warning",
         evidence=quotes(data, [*_ip_sources(resources), *(source for _, source in holders)]),
         remedy=_change_address_steps(data, resources),
         verify=_verify_steps(address),
         references=(_REFERENCE,),
         claim=Claim(setting="ip"),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _reports_collision(data: ClusterData, failure: Failure) -> bool:
@@ -218,18 +223,16 @@ def _up_twice_finding(
     data: ClusterData, resource: ConfiguredResource, address: str, holders: list[tuple[NodeNetwork, Source]]
 ) -> Finding:
     nodes = listed(network.node for network, _ in holders)
-    return Finding(
-        confidence=CAUSE_UNKNOWN,
-        title=Phrase(
-            "{address} of {resource} is up on {nodes} at once", address=address, resource=resource.id, nodes=nodes
-        ),
-        cause=Phrase(
+    trouble = trouble_of_state(resource=resource.id, node=holders[0][0].node, time_us=holders[0][0].time_us)
+    offer = state_cause(
+        Phrase("{address} of {resource} is up on {nodes} at once", address=address, resource=resource.id, nodes=nodes),
+        CAUSE_UNKNOWN,
+        Phrase(
             "Both nodes answer for it, so connections may reach either one. The cluster runs it on one node. The other"
             " node has it from a failed stop, or from its own network configuration."
         ),
-        resource=resource.id,
-        node=holders[0][0].node,
-        time=utc(holders[0][0].time_us),
+    )
+    draft = Finding(
         evidence=quotes(data, [source for _, source in holders]),
         remedy=(
             Phrase(
@@ -244,3 +247,4 @@ def _up_twice_finding(
         ),
         verify=_verify_steps(address),
     )
+    return decided_finding(data, trouble, draft, offer)

@@ -10,10 +10,13 @@ from ha_report.cluster.model.configuration import Address, NetworkFacts, Ping
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, last_networks, network_of
 from ha_report.diagnosis.advice import networking, set_parameter
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY, POSSIBLE
 from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.wording.phrases import duration_text, listed, plural
 
 _HOST_PREFIX_LENGTH = {4: 32, 6: 128}  # the prefix of an address that is routed to the node
@@ -48,10 +51,9 @@ def _ping_outage_finding(data: ClusterData, node: str | None, ping: Ping) -> Fin
     )
     if late:
         cause = Phrase("Late replies: {late}. ", late=listed(late)) + cause
-    return Finding(
-        severity="notice",
-        confidence=CAUSE_UNKNOWN,
-        title=Phrase(
+    trouble = trouble_of_state(resource=owner, node=node)
+    offer = state_cause(
+        Phrase(
             "Seen from {node}, {target}{of} did not answer for about {length}: {pings} lost (icmp_seq {numbers})",
             node=node or Phrase("outside"),
             target=ping.target,
@@ -60,9 +62,11 @@ def _ping_outage_finding(data: ClusterData, node: str | None, ping: Ping) -> Fin
             pings=plural(len(ping.lost_sequence), "ping"),
             numbers=lost,
         ),
-        cause=cause,
-        resource=owner,
-        node=node,
+        CAUSE_UNKNOWN,
+        cause,
+    )
+    draft = Finding(
+        severity="notice",
         evidence=_ping_evidence(data, ping),
         remedy=(
             Phrase(
@@ -74,6 +78,7 @@ def _ping_outage_finding(data: ClusterData, node: str | None, ping: Ping) -> Fin
             networking.PINGS.fill(ip=ping.target),
         ),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _longest_loss(ping: Ping) -> int:
@@ -139,10 +144,9 @@ def _outside_network_finding(
     else:
         target = assigned.address
         remedy = Phrase("Check which network the address belongs to."), networking.ADDRESSES
-    return Finding(
-        severity="error" if intended else "warning",
-        confidence=LIKELY if intended else POSSIBLE,
-        title=Phrase(
+    trouble = trouble_of_state(resource=resource, node=node)
+    offer = state_cause(
+        Phrase(
             "{resource} is most likely unreachable: {address} is up on {interface} of {node}, whose network is"
             " {networks}",
             resource=resource,
@@ -151,13 +155,16 @@ def _outside_network_finding(
             node=node,
             networks=networks,
         ),
-        cause=cause,
-        resource=resource,
-        node=node,
+        LIKELY if intended else POSSIBLE,
+        cause,
+    )
+    draft = Finding(
+        severity="error" if intended else "warning",
         evidence=quotes(data, [assigned.source, *(address.source for address in others)]),
         remedy=remedy,
         verify=(Phrase("From another machine:"), networking.REACHABLE.fill(ip=target)),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _typo_candidates(address: str) -> list[str]:

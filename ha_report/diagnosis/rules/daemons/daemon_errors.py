@@ -4,7 +4,7 @@ The messages are explained in `ha_report/knowledge/data/daemons/`.
 Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on latency; sbd(8), for the watchdog.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
@@ -20,27 +20,33 @@ from ha_report.diagnosis.causes.deciding_line import concurrent_error
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.pasted_lines import named_resources
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
-from ha_report.diagnosis.findings.concerned_facts import awaited_fencing, state_of_nodes
 from ha_report.diagnosis.findings.fact_sentences import end_parts
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import online_clause
+from ha_report.diagnosis.findings.trouble_context import (
+    awaited_fencing,
+    facts_made_from,
+    fault_of_node,
+    lasting_outages,
+)
+from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended_outages
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.adjacent import dumped_watchdog_timeout
-from ha_report.facts.model import Fact
 from ha_report.facts.of_nodes import absent_facts
 from ha_report.history.absences import absence_at
 from ha_report.history.last_state import is_node_up
 from ha_report.history.later_recovery import end_of_set_up, is_during_set_up
 from ha_report.history.remaining_effects import membership_after, rejoined_after_boot
+from ha_report.history.run_gaps import is_superseded
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
-from ha_report.results.finding import Aspect, Basis, Claim, DaemonReports, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Topic
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_daemon
-from ha_report.troubles.model import Trouble
+from ha_report.troubles.from_failures import trouble_of_reports
+from ha_report.troubles.model import Trouble, TroubleKind
 from ha_report.wording.phrases import duration_text
 
 _MAX_QUOTED = 4  # lines of each problem
@@ -49,13 +55,7 @@ _MEMBERSHIP_DAEMONS = ("corosync", "pacemakerd", "heartbeat")  # a node is a mem
 _SBD_LATENCY_SYMPTOM = "sbd-disk-late"
 
 
-def _concerned_facts(data: ClusterData, finding: Finding) -> Iterator[Fact]:
-    yield from state_of_nodes(data, finding)
-    if finding.claim.awaits_fencing:
-        yield from awaited_fencing(data, finding)
-
-
-@rule("daemon-error", topic=Topic.MESSAGE, concerns=_concerned_facts)
+@rule("daemon-error", topic=Topic.MESSAGE)
 def daemon_error(data: ClusterData) -> Iterator[Finding]:
     """Say that a cluster daemon failed to start, exited or has a fault, why, and what is down as a result.
 
@@ -116,8 +116,9 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, ove
     if watchdog := _watchdog_clause_and_line(data, problem):
         names["watchdog"] = watchdog[0]
         evidence += watchdog[1:]
-    reports = DaemonReports(problem.events[:_MAX_QUOTED], tuple(names.items()))
-    trouble = trouble_of_daemon(data, reports)
+    resources, blocked = tuple(named_resources(data) & set(problem.names.values())), _blocked_resources(data, problem)
+    context = _context(data, problem, (*resources, *blocked), lasts=over_us is None)
+    trouble = trouble_of_reports(data, TroubleKind.DAEMON, problem.events[:_MAX_QUOTED], names, context=context)
     card = card_fault(data, trouble, problem.node) if symptom.needs_network else None
     parts = []
     if card:
@@ -137,8 +138,8 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, ove
         claim=Claim(
             over_us=over_us,
             awaits_fencing=problem.awaits_fencing,
-            trouble_id=reports if problem.severity == "error" else None,
-            resources=tuple(named_resources(data) & set(problem.names.values())),
+            resources=resources,
+            blocks=blocked,
             still_reported_by=first.program if over_us is None and _is_still_reported(data, problem) else None,
         ),
         time=utc(problem.first_us),
@@ -149,7 +150,31 @@ def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, ove
         for error in concurrent_errors
     )
     before = card.remedy if card else tuple(first_steps)
-    return investigate_draft(data, offer, draft, trouble, frame._replace(before=before), symptom_match)
+    return decided_finding(data, trouble, draft, offer, frame=frame._replace(before=before), match=symptom_match)
+
+
+def _blocked_resources(data: ClusterData, problem: DaemonProblem) -> tuple[str, ...]:
+    """Return the resources that are down for a chain of reasons that ends in a problem."""
+    last, chains = problem.events[-1], outage_chains(data) if unintended_outages(data) else {}
+    return tuple(
+        name
+        for name, links in chains.items()
+        if any((link.kind, link.file, link.line) == ("daemon-problem", last.file, last.line) for link in links)
+    )
+
+
+def _context(data: ClusterData, problem: DaemonProblem, resources: Sequence[str], *, lasts: bool) -> tuple[str, ...]:
+    """Return the facts that a problem goes with, by the closest tie that it has."""
+    node, time_us = problem.node, problem.first_us
+    still_down = [name for name in resources if lasts and not (time_us and is_superseded(data, name, time_us))]
+    of_node = fault_of_node(data, node, time_us, lasts=lasts) if problem.severity == "error" else ()
+    if outages := lasting_outages(data, still_down):
+        return *outages, *of_node
+    if own := facts_made_from(data, (*problem.events, *problem.consequences)):
+        return own
+    if problem.awaits_fencing and (request := awaited_fencing(data, node, time_us)):
+        return request
+    return of_node
 
 
 def _is_still_reported(data: ClusterData, problem: DaemonProblem) -> bool:

@@ -27,24 +27,28 @@ from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster,
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import merge_evidence
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.trouble_context import fault_of_node, lasting_outages
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import episodes
-from ha_report.facts.model import FactKind
+from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.of_daemons import death_facts
 from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.remaining_effects import rejoined_after_boot
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER_DAEMONS
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, DaemonReports, Finding, Part
+from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_daemon
+from ha_report.troubles.from_failures import trouble_of_reports
+from ha_report.troubles.from_states import trouble_of_state
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _EXECUTORS = ("pacemaker-execd", "lrmd")
@@ -141,10 +145,10 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
             quotes(data, (loss.departure.reports[0] for loss in losses)),
         ),
         remedy=remedy,
-        claim=Claim(over_us=rejoined_after_boot(data, node, events[-1].time_us), facts=ids_of(*deaths, *effects)),
+        claim=Claim(over_us=rejoined_after_boot(data, node, events[-1].time_us)),
     )
-    trouble = trouble_of_daemon(data, DaemonReports((first,)))
-    return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, deaths[-1])))
+    trouble = trouble_of_reports(data, TroubleKind.DAEMON, [first], {}, facts=ids_of(*deaths, *effects))
+    return decided_finding(data, trouble, draft, offer, frame=FindingFrame(partial(headline, deaths[-1])))
 
 
 def _steps_after_kill(
@@ -255,24 +259,30 @@ def _killed_by_agent_finding(data: ClusterData, resource: str, hits: list[tuple[
     name = base_name(resource)
     daemons = listed(dict.fromkeys(daemon for _, daemon, _ in hits))
     parameters = parameters_of(data, name) or {}
-    return Finding(
-        confidence=CERTAIN,
-        title=Phrase(
+    trouble = trouble_of_state(
+        TroubleKind.DAEMON,
+        resource=name,
+        node=signal.writer,
+        time_us=signal.time_us,
+        context=fault_of_node(data, signal.writer, signal.time_us, lasts=False) or lasting_outages(data, [name]),
+    )
+    offer = state_cause(
+        Phrase(
             "The agent of {resource} killed the cluster software on {node}: {daemons}",
             node=node,
             resource=name,
             daemons=daemons,
         ),
-        cause=Phrase(
+        CERTAIN,
+        Phrase(
             "The agent could not unmount the file system of {resource}, and sent the signal {signal} to all processes"
             " using it. With a bind mount, that can be every process using the underlying file system, including the"
             " cluster's.",
             resource=name,
             signal=signal.reason,
         ),
-        node=signal.writer,
-        resource=name,
-        time=utc(signal.time_us),
+    )
+    draft = Finding(
         evidence=quotes(data, [event for hit in hits[:4] for event in (hit[0], hit[2]) if event is not None]),
         remedy=(
             Phrase("Let the agent kill only processes that have files open below the mount point:"),
@@ -284,3 +294,4 @@ def _killed_by_agent_finding(data: ClusterData, resource: str, hits: list[tuple[
         ),
         references=("ocf:heartbeat:Filesystem, parameter force_unmount: safe is there from resource-agents 3.9.6 on",),
     )
+    return decided_finding(data, trouble, draft, offer)

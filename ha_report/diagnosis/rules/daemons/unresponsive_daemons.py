@@ -10,13 +10,17 @@ from ha_report.cluster.config.lookups import collected_nodes, machine_facts
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import CollectedNode, RunningProcess
 from ha_report.diagnosis.advice import cluster_daemons, system, watch
-from ha_report.diagnosis.findings.concerned_facts import state_of_nodes
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.trouble_context import fault_of_node
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.history.last_state import has_stopped_cluster, is_node_up
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 # For each daemon, the name prefixes of the collected items whose commands need it to respond.
@@ -27,7 +31,7 @@ _ITEMS_BY_DAEMON = {
 }
 
 
-@rule("daemon-unanswering", concerns=state_of_nodes)
+@rule("daemon-unanswering")
 def daemon_unanswering(data: ClusterData) -> Iterator[Finding]:
     """Say that a cluster daemon is frozen, or did not respond on a node while the logs were being collected."""
     frozen = list(_frozen_daemon_findings(data))
@@ -59,11 +63,13 @@ def _frozen_daemon_findings(data: ClusterData) -> Iterator[Finding]:
 
 def _frozen_finding(data: ClusterData, node: str | None, process: RunningProcess) -> Finding:
     where = node or Phrase("the node")
-    return Finding(
-        confidence=CERTAIN,
-        title=Phrase("{daemon} is not responding on {node}: its process is frozen", daemon=process.name, node=where),
-        cause=Phrase("A signal (SIGSTOP) or a debugger has stopped the process."),
-        node=node,
+    trouble = trouble_of_state(TroubleKind.DAEMON, node=node, context=fault_of_node(data, node, None))
+    offer = state_cause(
+        Phrase("{daemon} is not responding on {node}: its process is frozen", daemon=process.name, node=where),
+        CERTAIN,
+        Phrase("A signal (SIGSTOP) or a debugger has stopped the process."),
+    )
+    draft = Finding(
         evidence=quotes(data, [process.source]),
         remedy=(
             Phrase("Check the daemon's state on {node} (T means stopped, D means waiting for I/O):", node=where),
@@ -73,6 +79,7 @@ def _frozen_finding(data: ClusterData, node: str | None, process: RunningProcess
         ),
         verify=(Phrase("This must respond immediately on {node}:", node=where), watch(data)),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _unresponsive_finding(data: ClusterData, node: CollectedNode, daemons: list[str], items: list[str]) -> Finding:
@@ -80,18 +87,20 @@ def _unresponsive_finding(data: ClusterData, node: CollectedNode, daemons: list[
     parts = [Part(Aspect.OPEN, Phrase("The daemon is hung, or the host is overloaded."))]
     if is_node_up(data, node.name):
         parts.append(Part(Aspect.MEANING, Phrase("As long as the node is a member, the cluster may wait for it.")))
-    return Finding(
-        confidence=CAUSE_UNKNOWN if lines else LIKELY,
-        title=Phrase.counted(
+    trouble = trouble_of_state(TroubleKind.DAEMON, node=node.name, context=fault_of_node(data, node.name, None))
+    offer = state_cause(
+        Phrase.counted(
             "{daemon} is not responding on {node}: commands that need it hang",
             "{daemon} are not responding on {node}: commands that need them hang",
             len(daemons),
             daemon=listed(daemons),
             node=node.name,
         ),
-        cause=Phrase("While the logs were being collected, these commands timed out: {items}.", items=listed(items)),
+        CAUSE_UNKNOWN if lines else LIKELY,
+        Phrase("While the logs were being collected, these commands timed out: {items}.", items=listed(items)),
+    )
+    draft = Finding(
         parts=tuple(parts),
-        node=node.name,
         evidence=quotes(data, [*lines[:3], node.source]),
         remedy=(
             Phrase("Check the daemon's state on {node} (T means stopped, D means waiting for I/O):", node=node.name),
@@ -100,3 +109,4 @@ def _unresponsive_finding(data: ClusterData, node: CollectedNode, daemons: list[
         ),
         verify=(Phrase("This must respond immediately on {node}:", node=node.name), watch(data)),
     )
+    return decided_finding(data, trouble, draft, offer)

@@ -11,12 +11,17 @@ from ha_report.cluster.nodes.fence_devices import fence_devices, host_map
 from ha_report.cluster.nodes.fencing import fencing_succeeded
 from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.trouble_context import facts_made_from
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.episodes import episodes, reset_span
+from ha_report.facts.model import ids_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
+from ha_report.troubles.model import TroubleKind
 
 _HOST_MAP = "pcmk_host_map"
 _RESULT_KINDS = ("fencing-device-result", "fencing-result")
@@ -58,16 +63,22 @@ def _finding(data: ClusterData, name: str, plugs: dict[str, str], result: NodeEv
     target, victim, device = result.node, loss.node, resource_of(data, name)
     words = {"target": target, "victim": victim, "device": name, "plug": plugs[target]}
     map_source = device.parameter_sources.get(_HOST_MAP) if device else None
-    return Finding(
-        confidence=CERTAIN if plugs[target] == victim else LIKELY,
-        title=Phrase("Fencing {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
-        cause=Phrase('The map has "{target}:{plug}", and {device} reported success.', **words),
+    trouble = trouble_of_state(
+        TroubleKind.FENCING,
+        node=victim,
+        time_us=min(result.time_us, loss.time_us),
+        context=(*ids_of(episodes(data)[loss].fact), *facts_made_from(data, [result])),
+    )
+    offer = state_cause(
+        Phrase("Fencing {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
+        CERTAIN if plugs[target] == victim else LIKELY,
+        Phrase('The map has "{target}:{plug}", and {device} reported success.', **words),
+    )
+    draft = Finding(
         parts=(
             *fact_parts(data, [episodes(data)[loss].fact]),
             Part(Aspect.MEANING, Phrase("A node that this device reports as fenced may still be running.")),
         ),
-        node=victim,
-        time=utc(min(result.time_us, loss.time_us)),
         claim=Claim(nodes=(victim, target)),
         evidence=quotes(data, [map_source, result, loss.reports[0]]),
         remedy=(
@@ -79,6 +90,7 @@ def _finding(data: ClusterData, name: str, plugs: dict[str, str], result: NodeEv
             *list_fence_plugs(data, name),
         ),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _correction_steps(data: ClusterData, name: str, plugs: dict[str, str]) -> Iterator[str]:

@@ -4,6 +4,7 @@ With fencing levels, the cluster tries several devices in turn.
 """
 
 from dataclasses import replace
+from functools import partial
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -21,6 +22,7 @@ from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.rules.fencing.fence_device_failures import device_error, has_device_error, test_only_agent_type
 from ha_report.facts.episodes import failure_of_fencing
+from ha_report.facts.model import Fact, ids_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
@@ -57,7 +59,7 @@ class DeviceAttempt(NamedTuple):
         )
 
 
-def device_attempts(data: ClusterData, fencing: Fencing) -> list[DeviceAttempt]:
+def device_attempts(data: ClusterData, fencing: Fencing, failed: Fact) -> list[DeviceAttempt]:
     """Return an attempt for each failed device, in the order in which they were tried.
 
     If the logs name no device, return a single attempt.
@@ -71,6 +73,7 @@ def device_attempts(data: ClusterData, fencing: Fencing) -> list[DeviceAttempt]:
         _attempt(
             data,
             fencing,
+            failed,
             device,
             tuple(failure for failure in device_failures if device in (None, failure.resource)),
         )
@@ -79,7 +82,7 @@ def device_attempts(data: ClusterData, fencing: Fencing) -> list[DeviceAttempt]:
 
 
 def _attempt(
-    data: ClusterData, fencing: Fencing, device: str | None, device_failures: tuple[Failure, ...]
+    data: ClusterData, fencing: Fencing, failed: Fact, device: str | None, device_failures: tuple[Failure, ...]
 ) -> DeviceAttempt:
     answers, lines, timed_out = fencing.device_lines, fencing.agent_lines, fencing.timed_out
     if len(fencing.devices) > 1:
@@ -92,9 +95,10 @@ def _attempt(
         *(failure.reason for failure in device_failures),
         *(result.reason for result in fencing.results if fencing.is_from_status_only),
     ]
-    trouble = from_failures.trouble_of_fencing(data, lines, device, writer, fencing.node, reasons)
+    trouble_with = partial(from_failures.trouble_of_fencing, data, time_us=fencing.begin_us, facts=ids_of(failed))
+    trouble = trouble_with(lines, device, writer, fencing.node, reasons)
     if not (has_device_error(data, trouble) or device_failures or timed_out):
-        trouble = from_failures.trouble_of_fencing(data, give_up_events(data, fencing), device, writer, fencing.node)
+        trouble = trouble_with(give_up_events(data, fencing), device, writer, fencing.node)
     trouble = replace(
         trouble, answered_us=min((line.time_us for line in answers or lines if line.time_us), default=None)
     )

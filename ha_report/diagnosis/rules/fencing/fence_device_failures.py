@@ -31,9 +31,10 @@ from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.symptom_search import symptom_for
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.trouble_context import facts_made_from, open_fencing
 from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, cman_relay_steps
 from ha_report.evidence.adjacent import fence_agent_of_output
 from ha_report.facts.all_facts import facts_during, facts_of_node
@@ -200,7 +201,9 @@ def _agent_error_findings(
     data: ClusterData, program: str | None, node: str | None, lines: list[Event]
 ) -> Iterator[Finding]:
     device, request = _device_of(data, program), _pending_request(data)
-    trouble, target = from_failures.trouble_of_fencing(data, lines, device, node), request and request.node
+    target, time_us = request and request.node, (request or lines[0]).time_us
+    context = facts_made_from(data, [request, *lines]) or open_fencing(data, target, time_us)
+    trouble = from_failures.trouble_of_fencing(data, lines, device, node, time_us=time_us, context=context)
     if not has_device_error(data, trouble):
         return
     summary: str
@@ -224,12 +227,12 @@ def _agent_error_findings(
         parts=tuple(_unknown_result_parts(data, target)),
         resource=device,
         node=target or node,
-        time=utc((request or lines[0]).time_us),
+        time=utc(time_us),
         evidence=quotes(data, [*deciding, *trouble.reports[:3], request]),
         remedy=(*device_repair_steps(data, device, target), *confirm),
         verify=(fence_devices_now(data), watch(data)),
     )
-    yield investigate_draft(data, offer, draft, trouble, device_frame(data, trouble, title_for, confirm))._replace(
+    yield decided_finding(data, trouble, draft, offer, frame=device_frame(data, trouble, title_for, confirm))._replace(
         confidence=LIKELY
     )
 
@@ -272,7 +275,11 @@ def failed_unfencing_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
     for event in distinct_events(events_of(data, "unfencing-failed")):
         reports = (line for line in fence_agent_messages_before(data, event) if line.writer in (event.node, None))
-        yield _unfencing_finding(data, event, from_failures.trouble_of_fencing(data, reports, None, event.node))
+        context = facts_made_from(data, [event])
+        trouble = from_failures.trouble_of_fencing(
+            data, reports, None, event.node, time_us=event.time_us, context=context
+        )
+        yield _unfencing_finding(data, event, trouble)
 
 
 def _unfencing_finding(data: ClusterData, event: Event, trouble: Trouble) -> Finding:
@@ -298,7 +305,7 @@ def _unfencing_finding(data: ClusterData, event: Event, trouble: Trouble) -> Fin
         remedy=(Phrase("Check which devices the cluster can use, and what they report:"), fence_devices_now(data)),
         verify=(watch(data),),
     )
-    return investigate_draft(data, offer, draft, trouble, device_frame(data, trouble, title_for, ()))
+    return decided_finding(data, trouble, draft, offer, frame=device_frame(data, trouble, title_for, ()))
 
 
 def device_error(trouble: Trouble) -> str | None:

@@ -24,16 +24,18 @@ from ha_report.diagnosis.advice import (
     units,
     watch,
 )
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
-from ha_report.diagnosis.findings.from_records import with_decision
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.episodes import fact_of_boot
+from ha_report.facts.model import Fact, ids_of
 from ha_report.facts.of_daemons import FencingNotice, notice_facts
 from ha_report.history.last_state import is_node_up
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
-from ha_report.results.finding import Aspect, Claim, Finding, Part
-from ha_report.times import utc
+from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.troubles.model import TroubleKind
 
 _MARGIN_S, _START_TIMEOUT_S = 10, 90  # the second is systemd's default
@@ -47,19 +49,19 @@ def fenced_alive(data: ClusterData) -> Iterator[Finding]:
     Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
     for notice, fact in notice_facts(data).items():
-        finding = _early_rejoin_finding(data, notice.line, notice.boot) if notice.boot else _finding(data, notice)
-        finding = finding._replace(title=headline(fact), claim=Claim(facts=ids_of(fact)))
-        yield with_decision(data, TroubleKind.FENCING, finding)
+        yield (
+            _early_rejoin_finding(data, notice.line, notice.boot, fact) if notice.boot else _finding(data, notice, fact)
+        )
 
 
-def _early_rejoin_finding(data: ClusterData, event: Event, boot: Boot) -> Finding:
+def _early_rejoin_finding(data: ClusterData, event: Event, boot: Boot, fact: Fact) -> Finding:
     words = {"node": boot.node, "by": event.value or Phrase("another node")}
-    return Finding(
-        confidence=CERTAIN,
-        cause=Phrase("Only after its boot was {node} notified that {by} had fenced it.", **words),
+    trouble = trouble_of_state(TroubleKind.FENCING, node=boot.node, time_us=event.time_us, facts=ids_of(fact))
+    offer = state_cause(
+        headline(fact), CERTAIN, Phrase("Only after its boot was {node} notified that {by} had fenced it.", **words)
+    )
+    draft = Finding(
         parts=(*fact_parts(data, [fact_of_boot(data, boot)]), _STAYS_STOPPED),
-        node=boot.node,
-        time=utc(event.time_us),
         evidence=quotes(data, [event, boot.source]),
         remedy=(
             *_restart_steps(data, boot.node),
@@ -67,6 +69,7 @@ def _early_rejoin_finding(data: ClusterData, event: Event, boot: Boot) -> Findin
             *_steps_to_delay_corosync(data),
         ),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _restart_steps(data: ClusterData, node: str | None) -> Iterator[str]:
@@ -113,7 +116,7 @@ def _storage_device(data: ClusterData, event: Event, activity: Event) -> str | N
     return device if agent in STORAGE_AGENTS else None
 
 
-def _finding(data: ClusterData, notice: FencingNotice) -> Finding:
+def _finding(data: ClusterData, notice: FencingNotice, fact: Fact) -> Finding:
     event, fencing, activity = notice.line, notice.fencing, notice.activity
     node = event.writer or Phrase("a node")
     storage_device = _storage_device(data, event, activity) if activity else None
@@ -125,19 +128,22 @@ def _finding(data: ClusterData, notice: FencingNotice) -> Finding:
     else:
         remedy = *start, *_prevention_steps(data)
     success = next(filter(fencing_succeeded, fencing.results), None) if fencing else None
-    return Finding(
-        confidence=CERTAIN if storage_device else CAUSE_UNKNOWN,
-        cause=Phrase(
+    trouble = trouble_of_state(TroubleKind.FENCING, node=event.writer, time_us=event.time_us, facts=ids_of(fact))
+    offer = state_cause(
+        headline(fact),
+        CERTAIN if storage_device else CAUSE_UNKNOWN,
+        Phrase(
             "The notification says that {by} fenced it.",
             by=event.value or Phrase("another node"),
         ),
+    )
+    draft = Finding(
         parts=tuple(_parts(fencing, storage_device, kept_running=activity is not None)),
-        node=event.writer,
-        time=utc(event.time_us),
         evidence=quotes(data, [activity, event, success]),
         remedy=remedy,
         verify=verify,
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _parts(fencing: Fencing | None, storage_device: str | None, *, kept_running: bool) -> Iterator[Part]:

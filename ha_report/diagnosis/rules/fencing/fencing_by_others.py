@@ -12,10 +12,15 @@ from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.fencing import Fencing
 from ha_report.diagnosis.advice import fence_devices_now, fencing_history, storage
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.facts.episodes import fact_of_fencing
+from ha_report.facts.model import ids_of
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Aspect, Finding, Part
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 CMAN_RELAY_AGENT = "fence_pcmk"  # the agent with which cman asks Pacemaker to fence
@@ -66,20 +71,22 @@ def broken_handler_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield findings for broken fence-peer handlers that are not part of a failed fencing."""
     impact = Phrase("Until the peer is fenced or outdated, DRBD may stop all writes, or refuse to become primary.")
     for event in broken_handler_events(data):
-        yield Finding(
-            confidence=CERTAIN,
-            title=Phrase(
+        trouble = trouble_of_state(TroubleKind.FENCING, node=event.writer, time_us=event.time_us)
+        offer = state_cause(
+            Phrase(
                 "DRBD on {node} could not fence its peer: its fence-peer handler cannot be run",
                 node=event.writer,
             ),
-            cause=broken_handler_sentence(event),
+            CERTAIN,
+            broken_handler_sentence(event),
+        )
+        draft = Finding(
             parts=(Part(Aspect.MEANING, impact),),
-            node=event.writer,
-            time=utc(event.time_us),
             evidence=quotes(data, [event]),
             remedy=tuple(steps_to_repair_handler()),
             verify=(Phrase("All nodes must be connected, and all disks UpToDate:"), storage.DRBD_STATE),
         )
+        yield decided_finding(data, trouble, draft, offer)
 
 
 def targets_unknown_node(data: ClusterData, fencing: Fencing) -> bool:
@@ -90,19 +97,21 @@ def targets_unknown_node(data: ClusterData, fencing: Fencing) -> bool:
 
 def unknown_node_finding(data: ClusterData, fencing: Fencing) -> Finding:
     """Return the finding for an attempt to fence a nonexistent node."""
-    return Finding(
-        severity="warning",
-        confidence=CERTAIN,
-        title=Phrase(
-            "A manual attempt to fence {name} failed: the cluster has no node with that name", name=fencing.node
-        ),
-        cause=Phrase(
+    trouble = trouble_of_state(
+        TroubleKind.FENCING, time_us=fencing.begin_us, context=ids_of(fact_of_fencing(data, fencing))
+    )
+    offer = state_cause(
+        Phrase("A manual attempt to fence {name} failed: the cluster has no node with that name", name=fencing.node),
+        CERTAIN,
+        Phrase(
             "An administrator requested it with {program}. The nodes are {nodes}. The name may belong to a fence"
             " device, a virtual machine or a removed node.",
             program=fencing.client,
             nodes=listed(known_nodes(data)),
         ),
-        time=utc(fencing.begin_us),
+    )
+    draft = Finding(
+        severity="warning",
         evidence=quotes(data, fencing.results[:2]),
         remedy=(
             Phrase(
@@ -112,3 +121,4 @@ def unknown_node_finding(data: ClusterData, fencing: Fencing) -> Finding:
             fencing_history(data),
         ),
     )
+    return decided_finding(data, trouble, draft, offer)

@@ -21,17 +21,12 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.causes.decide import decide
-from ha_report.diagnosis.findings.fact_sentences import (
-    awaiting_fencing_part,
-    fact_parts,
-    ids_of,
-    state_headline,
-    with_reason,
-)
-from ha_report.diagnosis.findings.from_cause import completed, with_support
+from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, state_headline
+from ha_report.diagnosis.findings.from_cause import decided_finding, decision_on, worded
 from ha_report.diagnosis.findings.from_failures import merge_evidence
-from ha_report.diagnosis.findings.title import title_of_trouble
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.title import cause_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.device_attempts import (
     DeviceAttempt,
@@ -66,13 +61,15 @@ from ha_report.facts.episodes import (
     fencing_wait_end_us,
     lasting_absence,
 )
-from ha_report.facts.model import Fact, FactKind
-from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.model import Fact, FactKind, ids_of
+from ha_report.facts.of_failures import failed_facts, failure_ids
 from ha_report.history.absences import Onset, absence_at
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, finding_rank
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import as_state, trouble_of_state
+from ha_report.troubles.model import Trouble, TroubleKind
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
@@ -95,8 +92,9 @@ def fencing_failed(data: ClusterData) -> Iterator[Finding]:
     unknown_targets = [fencing for fencing in failed_fencings if targets_unknown_node(data, fencing)]
     yield from (unknown_node_finding(data, fencing) for fencing in unknown_targets)
     for fencing in [fencing for fencing in failed_fencings if fencing not in unknown_targets]:
-        attempts = device_attempts(data, fencing)
-        finding = _failed_fencing_finding(data, attempts)
+        failed = _failure_fact(data, fencing) or fact_of_fencing(data, fencing)
+        attempts = device_attempts(data, fencing, failed)
+        finding = _failed_fencing_finding(data, attempts, failed)
         if finding.claim.over_us is None:
             covered.update(map(id, _device_failures(data, attempts)))
         yield finding
@@ -122,20 +120,24 @@ def _still_off_findings(data: ClusterData) -> Iterator[Finding]:
         lines = [event for event in fencing.agent_lines if "waiting to power ON" in event.text]
         if fencing.succeeded and lines and not is_online(data, fencing.node):
             fenced = fact_of_fencing(data, fencing)
-            yield Finding(
-                severity="warning",
-                confidence=LIKELY,
-                title=Phrase(
+            trouble = trouble_of_state(
+                TroubleKind.FENCING, node=fencing.node, time_us=fencing.end_us, context=ids_of(fenced)
+            )
+            offer = state_cause(
+                Phrase(
                     "{fencing} but not powered back on: it may still be off",
                     fencing=state_headline([fenced._replace(others=())]),
                 ),
-                claim=Claim(stated=ids_of(fenced)),
-                cause=Phrase("The device did not confirm in time that the machine was back on."),
-                node=fencing.node,
-                time=utc(fencing.end_us),
+                LIKELY,
+                Phrase("The device did not confirm in time that the machine was back on."),
+            )
+            draft = Finding(
+                severity="warning",
+                claim=Claim(stated=trouble.context),
                 evidence=quotes(data, [*lines[:2], fencing.results[0]]),
                 remedy=(Phrase("Check whether {node} is running, and power it on if it is not.", node=fencing.node),),
             )
+            yield decided_finding(data, trouble, draft, offer)
 
 
 def _failure_fact(data: ClusterData, fencing: Fencing) -> Fact | None:
@@ -164,12 +166,12 @@ def _device_failures(data: ClusterData, attempts: list[DeviceAttempt]) -> list[F
     return list(dict.fromkeys((*tried_failures, *others)))
 
 
-def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt]) -> Finding:
+def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt], failed: Fact) -> Finding:
     """Return the finding about a failed fencing: the verdict on each device, and what the node is waiting for."""
     fencing = attempts[0].fencing
-    failed = _failure_fact(data, fencing) or fact_of_fencing(data, fencing)
-    levels = [_device_finding(data, attempt) for attempt in attempts]
-    why, finding = levels[0] if len(levels) == 1 else _combine_levels(levels)
+    heading = describe_start([failed._replace(occurrences=1)], None).text
+    levels = [_device_finding(data, attempt, heading) for attempt in attempts]
+    finding = levels[0][1] if len(levels) == 1 else _finding_on_levels(data, attempts[0].trouble, levels, heading)
     absence = absence_at(data, fencing.node, fencing.begin_us)
     loss = absence.departure if absence and absence.onset is not Onset.REQUEST else None
     sources = [*give_up_events(data, fencing)[:1], *fencing.results[:1]]
@@ -180,7 +182,6 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt]) ->
     broken = (line for failure in _device_failures(data, attempts) for line in result_lines(data, failure))
     return finding._replace(
         severity=_severity(data, fencing, failed),
-        title=with_reason(describe_start([failed._replace(occurrences=1)], None).text, why),
         parts=tuple(parts),
         node=fencing.node,
         time=utc(fencing.begin_us),
@@ -189,12 +190,14 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt]) ->
             *finding.remedy,
             *(step for step in _steps_after_repair(data, fencing, failed) if step not in finding.remedy),
         ),
-        claim=finding.claim._replace(facts=ids_of(failed), over_us=fencing_wait_end_us(data, fencing)),
+        claim=finding.claim._replace(
+            failures=failure_ids(data, _device_failures(data, attempts)), over_us=fencing_wait_end_us(data, fencing)
+        ),
     )
 
 
-def _device_finding(data: ClusterData, attempt: DeviceAttempt) -> tuple[str, Finding]:
-    """Return the clause that says why one device failed, and a finding without a title on how to repair it."""
+def _device_finding(data: ClusterData, attempt: DeviceAttempt, heading: Phrase) -> tuple[str, Finding]:
+    """Return the clause that says why one device failed, and a finding on how to repair it."""
     device, trouble, why = attempt.device, attempt.trouble, stated_reason(data, attempt)
     is_for_tests = not has_device_error(data, trouble) and test_only_agent_type(data, device)
     after = tuple(_longer_timeout_steps(data, attempt))
@@ -215,34 +218,31 @@ def _device_finding(data: ClusterData, attempt: DeviceAttempt) -> tuple[str, Fin
         confidence=confidence,
         clause=why or "",
         open_question=question if why else None,
-    )
-    draft = Finding(
-        parts=tuple(_earlier_failure_parts(data, attempt)),
-        resource=device,
         evidence=quotes(data, [*trouble.reports[:2], *attempt.answers[:1]]),
-        remedy=(*repair, *after),
+        fix=(*repair, *after),
+    )
+    disabled = disabled_device_cause(data, attempt)
+    draft = Finding(
+        parts=() if disabled else tuple(_earlier_failure_parts(data, attempt)),
+        resource=device,
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(data)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
-
-    if disabled := disabled_device_cause(data, attempt):
-        offer = disabled
-        draft = draft._replace(parts=(), evidence=disabled.evidence, remedy=disabled.fix)
 
     def title_for(clause: str) -> str:
         if device:
             return Phrase("{why} ({device})", device=device, why=clause)
         return clause
 
-    frame = device_frame(data, trouble, title_for, after)
-    decision = decide(data, trouble, with_support(offer, draft))
-    device_finding = completed(data, draft, decision, frame)
-    return title_of_trouble(decision, frame), device_finding._replace(
-        remedy=tuple(dict.fromkeys(device_finding.remedy))
-    )
+    frame = device_frame(data, trouble, title_for, after)._replace(heading=heading)
+    decision = decision_on(data, trouble, draft, *filter(None, (disabled, offer)))
+    device_finding = worded(data, draft, decision, frame)
+    return cause_clause(decision, frame), device_finding._replace(remedy=tuple(dict.fromkeys(device_finding.remedy)))
 
 
-def _combine_levels(levels: list[tuple[str, Finding]]) -> tuple[str, Finding]:
+def _finding_on_levels(
+    data: ClusterData, trouble: Trouble, levels: list[tuple[str, Finding]], heading: Phrase
+) -> Finding:
     """Combine the findings for several devices into one, keeping each device's cause, message and steps."""
     clauses, device_findings = zip(*levels, strict=True)
     first = device_findings[0]
@@ -252,12 +252,18 @@ def _combine_levels(levels: list[tuple[str, Finding]]) -> tuple[str, Finding]:
         *(Phrase("Then {why}.", why=clause) for clause in clauses[1:]),
     ]
     why = Phrase("the devices {devices} failed one after the other", devices=listed(devices))
-    return why, first._replace(
-        confidence=max(
-            (device_finding.confidence for device_finding in device_findings),
-            key=lambda confidence: (finding_rank(confidence), confidence == CAUSE_UNKNOWN),
-        ),
-        cause=Phrase.joined(causes),
+    confidence = max(
+        (device_finding.confidence for device_finding in device_findings),
+        key=lambda confidence: (finding_rank(confidence), confidence == CAUSE_UNKNOWN),
+    )
+    offer = Cause(
+        CauseKind.STATE, first.basis, confidence, why, Phrase.joined(causes), open_question=first.open_question
+    )
+    draft = Finding(
+        resource=first.resource,
+        symptom=first.symptom,
+        verify=first.verify,
+        references=first.references,
         parts=tuple(
             _attributed_to(part, device_finding.resource)
             for device_finding in device_findings
@@ -266,6 +272,9 @@ def _combine_levels(levels: list[tuple[str, Finding]]) -> tuple[str, Finding]:
         evidence=tuple(line for device_finding in device_findings for line in device_finding.evidence),
         remedy=tuple(step for device_finding in device_findings for step in _remedy_naming_device(device_finding)),
         claim=first.claim._replace(resources=devices),
+    )
+    return decided_finding(
+        data, as_state(trouble, facts=trouble.facts), draft, offer, frame=FindingFrame(heading=heading)
     )
 
 

@@ -40,14 +40,18 @@ from ha_report.diagnosis.advice import (
     show_resource,
     turn_on_fencing,
 )
-from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline, ids_of, with_reason
+from ha_report.diagnosis.causes.cause import Cause
+from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline, with_reason
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import merge_evidence
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
+from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.lock_manager import lock_manager_findings
 from ha_report.evidence.adjacent import setting_of_resource
 from ha_report.facts.episodes import episodes, fact_of_fencing, fencing_wait_end_us, lasting_absence
+from ha_report.facts.model import ids_of
 from ha_report.history.absences import Onset
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.last_state import is_disabled_or_unmanaged, stopped_everywhere
@@ -62,11 +66,16 @@ from ha_report.logs.lines.status_lines import (
 from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.troubles.from_states import as_state, trouble_of_state
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
 _MAX_DEVICES = 3  # devices named in one finding
+_NEEDS_DEVICE = Phrase(
+    "With stonith-enabled=true, which is the default, the cluster starts nothing until a fence device is defined."
+)
 
 
 class UnusableDevice(NamedTuple):
@@ -104,9 +113,9 @@ def fencing_unconfigured(data: ClusterData) -> Iterator[Finding]:
         if stopped and are_all_stopped and not any(is_disabled_or_unmanaged(data, name) for name in stopped):
             yield _nothing_starts_finding(data, stopped, proof)
         elif failures(data) and (warning := pcs_no_device_warning(data)):
-            yield _no_device_draft(data, warning)._replace(
-                severity="warning", title=Phrase("Fencing is on, but no fence device is configured")
-            )
+            offer = state_cause(Phrase("Fencing is on, but no fence device is configured"), LIKELY, _NEEDS_DEVICE)
+            draft = _no_device_draft(data, warning)._replace(severity="warning")
+            yield decided_finding(data, trouble_of_state(TroubleKind.FENCING), draft, offer)
 
 
 def _no_device_evidence(data: ClusterData) -> tuple[Evidence, ...] | None:
@@ -142,17 +151,16 @@ def _past_failure_finding(data: ClusterData, fencing: Fencing, proof: tuple[Evid
         details=Phrase.joined(_cause_sentences([], unusable)),
         open_question=None if would_fail else WHAT_LED_TO_IT,
     )
+    trouble = trouble_of_state(TroubleKind.FENCING, node=fencing.node, time_us=fencing.begin_us, facts=ids_of(failed))
     draft = Finding(
         severity="warning" if would_fail else "notice",
-        node=fencing.node,
-        time=utc(fencing.begin_us),
         evidence=merge_evidence(
             quotes(data, fencing.results[:1]), proof or (), *(device.evidence for device in unusable)
         ),
         remedy=corrections,
-        claim=Claim(facts=ids_of(failed), over_us=fencing_wait_end_us(data, fencing)),
+        claim=Claim(over_us=fencing_wait_end_us(data, fencing)),
     )
-    return decided_finding(data, TroubleKind.FENCING, draft, offer)
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _cannot_fence_finding(
@@ -168,12 +176,6 @@ def _cannot_fence_finding(
     shown_us = data.snapshots[-1].time_us if is_unclean and data.snapshots else None
     unusable = _unusable_devices(data, node)[:_MAX_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
-    if has_no_devices:
-        confidence = CERTAIN
-    elif refused and not unusable:
-        confidence = CAUSE_UNKNOWN
-    else:
-        confidence = LIKELY
     time_us: int | None
     if refused:
         time_us = refused.begin_us
@@ -194,14 +196,16 @@ def _cannot_fence_finding(
         remedy += confirm_off(data, node)
     refusals = refused.results[:2] if refused else ()
     loss_reports = departure.reports[:1] if departure else ()
-    offer = state_cause(
-        confidence=confidence,
-        headline=_title(node, unusable, has_no_devices=has_no_devices),
-        details=Phrase.joined(_cause_sentences(ineligible, unusable)),
-        open_question=WHAT_LED_TO_IT if confidence == CAUSE_UNKNOWN else None,
+    offers = _no_device_causes(
+        node, unusable, Phrase.joined(_cause_sentences(ineligible, unusable)), has_no_devices=has_no_devices
     )
+    facts = ids_of(failed, lasting_absence(data, node))
+    if departure and episodes(data)[departure].fact.lasts:
+        trouble = as_state(trouble_of_episode(data, episodes(data)[departure]), facts=facts)
+    else:
+        trouble = trouble_of_state(TroubleKind.FENCING, node=node, time_us=time_us, facts=facts)
     draft = Finding(
-        claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(data, node))),
+        claim=Claim(resources=tuple(blocked)),
         parts=tuple(parts),
         node=node,
         time=utc(time_us),
@@ -216,18 +220,21 @@ def _cannot_fence_finding(
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(data)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
-    return decided_finding(data, TroubleKind.FENCING, draft, offer)
+    return decided_finding(data, trouble, draft, *offers)
 
 
-def _title(node: str, unusable: list[UnusableDevice], *, has_no_devices: bool) -> Phrase:
-    why: str
+def _no_device_causes(
+    node: str, unusable: list[UnusableDevice], details: str, *, has_no_devices: bool
+) -> Iterator[Cause]:
+    """Offer the reasons why the cluster has no device for a node."""
     if has_no_devices:
         why = Phrase("fencing is on, and no fence device is configured")
-    elif unusable and unusable[0].remedy:
-        why = unusable[0].why
-    else:
-        return Phrase("{node} cannot be fenced: the cluster has no fence device for it", node=node)
-    return Phrase("{node} cannot be fenced: {why}", node=node, why=why)
+        yield state_cause(Phrase("{node} cannot be fenced: {why}", node=node, why=why), CERTAIN, details)
+    for device in unusable:
+        if device.remedy:
+            yield state_cause(Phrase("{node} cannot be fenced: {why}", node=node, why=device.why), LIKELY, details)
+    clause = Phrase("{node} cannot be fenced: the cluster has no fence device for it", node=node)
+    yield state_cause(clause, LIKELY if unusable else CAUSE_UNKNOWN, details, open_question=WHAT_LED_TO_IT)
 
 
 def _cause_sentences(ineligible: list[Event], unusable: list[UnusableDevice]) -> Iterator[str]:
@@ -257,43 +264,38 @@ def _remedy(data: ClusterData, *, has_no_devices: bool) -> Iterator[str]:
 def _fencing_off_finding(data: ClusterData, lost: list[Departure]) -> Finding:
     absences = [episodes(data)[departure].fact for departure in lost]
     loss = describe_start([fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
+    trouble = trouble_of_state(
+        TroubleKind.FENCING, node=lost[0].node, time_us=lost[0].time_us, context=ids_of(*absences)
+    )
+    details = Phrase(
+        "Without fencing, the cluster assumes that a lost node runs nothing. But a node that only lost its"
+        " network keeps running its resources."
+    )
     draft = Finding(
         severity="warning",
-        confidence=CERTAIN,
-        claim=Claim(stated=ids_of(*absences)),
-        cause=Phrase(
-            "Without fencing, the cluster assumes that a lost node runs nothing. But a node that only lost its"
-            " network keeps running its resources."
-        ),
-        node=lost[0].node,
-        time=utc(lost[0].time_us),
+        claim=Claim(stated=trouble.context),
         evidence=quotes(data, [property_source(data, "fencing-enabled", "stonith-enabled"), lost[0].reports[0]]),
         remedy=(*turn_on_fencing(data),),
         verify=(fence_devices_now(data),),
         references=("Pacemaker Explained: fencing",),
     )
     if fencing_is_off(data):
-        return draft._replace(
-            title=Phrase("{loss}, and fencing is off: resources may have run on two nodes at once", loss=loss)
-        )
-    title = Phrase("{loss} while fencing was off: resources may have run on two nodes at once", loss=loss)
-    return draft._replace(title=title, evidence=quotes(data, lost[0].reports[:1]), remedy=(), verify=())
+        clause = Phrase("{loss}, and fencing is off: resources may have run on two nodes at once", loss=loss)
+    else:
+        clause = Phrase("{loss} while fencing was off: resources may have run on two nodes at once", loss=loss)
+        draft = draft._replace(evidence=quotes(data, lost[0].reports[:1]), remedy=(), verify=())
+    return decided_finding(data, trouble, draft, state_cause(clause, CERTAIN, details))
 
 
 def _nothing_starts_finding(data: ClusterData, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
     title = with_reason(not_started_clause(data, stopped), Phrase("fencing is on, and no fence device is configured"))
-    draft = _no_device_draft(data, proof)._replace(resource=stopped[0], claim=Claim(resources=tuple(stopped)))
-    return decided_finding(data, TroubleKind.REFUSED_START, draft, state_cause(title, LIKELY, draft.cause))
+    draft = _no_device_draft(data, proof)._replace(claim=Claim(resources=tuple(stopped)))
+    return decided_finding(data, trouble_of_refusal(data, stopped), draft, state_cause(title, LIKELY, _NEEDS_DEVICE))
 
 
 def _no_device_draft(data: ClusterData, proof: tuple[Evidence, ...]) -> Finding:
     source = property_source(data, "fencing-enabled", "stonith-enabled")
     return Finding(
-        confidence=LIKELY,
-        cause=Phrase(
-            "With stonith-enabled=true, which is the default, the cluster starts nothing until a fence device is"
-            " defined."
-        ),
         evidence=merge_evidence(proof, quotes(data, [source])),
         remedy=(*add_fence_devices(data),),
         verify=(CHECK_CONFIGURATION,),

@@ -29,10 +29,11 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.fact_sentences import fact_parts
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.facts.model import ids_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Basis, Claim, Finding
@@ -108,7 +109,7 @@ def lock_manager_findings(data: ClusterData, no_device_evidence: tuple[Evidence,
         references=("agents/ocf/controld of Pacemaker: it refuses to start while fencing is off",),
     )
     frame = FindingFrame(partial(failure_title, failed[:1]), after=cleanup_steps(data, (*failed, *client_failures)))
-    yield investigate_draft(data, offer, draft, trouble_of_failure(data, failed[0]), frame)
+    yield decided_finding(data, trouble_of_failure(data, failed[0]), draft, offer, frame=frame)
 
 
 def _requires_fencing(data: ClusterData, failure: Failure) -> bool:

@@ -12,15 +12,19 @@ from ha_report.cluster.model.configuration import SbdSlot
 from ha_report.cluster.nodes.fencing import Fencing, fencings
 from ha_report.cluster.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, lost_node_steps
-from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
+from ha_report.diagnosis.findings.fact_sentences import headline
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.episodes import fact_of_fencing, lasting_absence
+from ha_report.facts.model import ids_of
 from ha_report.history.last_state import is_node_up
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
+from ha_report.troubles.model import TroubleKind
 
 
 @rule("sbd-slot-not-clear", until_node_returns=True)
@@ -55,16 +59,17 @@ def _finding(data: ClusterData, node: str, slots: list[SbdSlot]) -> Finding:
             " administrator must check the node first."
         )
     modes = [settings[name].source for name in ("SBD_STARTMODE", "SBD_OPTS") if name in settings]
-    return Finding(
-        confidence=LIKELY,
-        title=title,
-        claim=Claim(stated=ids_of(lasting_absence(data, node))),
-        cause=Phrase.joined([Phrase("{sender|Another node} fenced it.", sender=slots[0].sender), mode]),
-        node=node,
+    trouble = trouble_of_state(TroubleKind.FENCING, node=node, context=ids_of(lasting_absence(data, node)))
+    offer = state_cause(
+        title, LIKELY, Phrase.joined([Phrase("{sender|Another node} fenced it.", sender=slots[0].sender), mode])
+    )
+    draft = Finding(
+        claim=Claim(stated=trouble.context),
         evidence=quotes(data, [*(slot.source for slot in slots), *modes]),
         remedy=tuple(_remedy(data, node, slots[0].sender, sbd_refuses=sbd_refuses)),
         references=("sbd(8): SBD_STARTMODE",),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _remedy(data: ClusterData, node: str, sender: str | None, *, sbd_refuses: bool | None) -> Iterator[str]:
@@ -98,19 +103,16 @@ def fenced_without_log(data: ClusterData) -> Iterator[Finding]:
 
 def _history_finding(data: ClusterData, fencing: Fencing) -> Finding:
     fact = fact_of_fencing(data, fencing)
-    return Finding(
+    trouble = trouble_of_state(TroubleKind.FENCING, node=fencing.node, time_us=fencing.end_us, facts=ids_of(fact))
+    offer = state_cause(headline(fact), CAUSE_UNKNOWN)
+    draft = Finding(
         severity="notice" if fencing.client else "warning",
-        confidence=CAUSE_UNKNOWN,
-        title=headline(fact),
-        claim=Claim(facts=ids_of(fact)),
         parts=(
             Part(
                 Aspect.OPEN,
                 Phrase("The fencing history lists it. No logs from that time were read, so the reason is not known."),
             ),
         ),
-        node=fencing.node,
-        time=utc(fencing.end_us),
         evidence=quotes(data, fencing.results[:1]),
         remedy=(
             Phrase("Provide the cluster logs for that time from all nodes."),
@@ -118,3 +120,4 @@ def _history_finding(data: ClusterData, fencing: Fencing) -> Finding:
             boot_history(data),
         ),
     )
+    return decided_finding(data, trouble, draft, offer)

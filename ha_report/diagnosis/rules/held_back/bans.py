@@ -34,7 +34,10 @@ from ha_report.diagnosis.advice import (
     show_scores,
     storage,
 )
-from ha_report.diagnosis.findings.fact_sentences import ids_of, state_headline
+from ha_report.diagnosis.findings.fact_sentences import state_headline
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import (
     BAN_KINDS,
     Obstacles,
@@ -48,7 +51,7 @@ from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.lasting_facts import facts_at_end
-from ha_report.facts.model import FactKind
+from ha_report.facts.model import FactKind, ids_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.statuses import statuses
 from ha_report.history.waiting_resources import blocking_roots
@@ -57,8 +60,9 @@ from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import links_of
 from ha_report.placement.reasons.without_cib import node_state_sentence
 from ha_report.results.finding import Claim, Finding
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _LONGEST_REASONS = 100  # characters in a headline
@@ -156,21 +160,20 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
         if pinned_to:
             clauses.append(Phrase("is pinned to {nodes}", nodes=pinned_to))
         bans_current_node = any(_bans_where_it_runs(data, name, constraint) for constraint in move_constraints)
-        yield Finding(
-            severity="warning" if bans_current_node else "notice",
-            confidence=CERTAIN,
-            title=Phrase(
+        bans = [ban for ban in facts_of_resource(data, name, FactKind.BANNED) if ban.lasts and ban.detail]
+        trouble = trouble_of_refusal(data, [name], context=ids_of(*bans))
+        offer = state_cause(
+            Phrase(
                 "{name} {what}, because of constraints that an earlier move or ban left behind",
                 name=name,
                 what=listed(clauses),
             ),
-            claim=Claim(
-                stated=ids_of(
-                    *(ban for ban in facts_of_resource(data, name, FactKind.BANNED) if ban.lasts and ban.detail)
-                )
-            ),
-            cause=_effect_sentence(name, move_constraints, is_banned=bool(banned_from)),
-            resource=name,
+            CERTAIN,
+            _effect_sentence(name, move_constraints, is_banned=bool(banned_from)),
+        )
+        draft = Finding(
+            severity="warning" if bans_current_node else "notice",
+            claim=Claim(stated=ids_of(*bans)),
             evidence=quotes(data, [constraint.source for constraint in move_constraints]),
             remedy=(
                 Phrase(
@@ -180,6 +183,7 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
             ),
             verify=(show_scores(data),),
         )
+        yield decided_finding(data, trouble, draft, offer)
 
 
 def _bans_where_it_runs(data: ClusterData, name: str, constraint: Constraint) -> bool:
@@ -213,19 +217,18 @@ def failure_ban_findings(data: ClusterData) -> Iterator[Finding]:
         name = ban.resource
         if name is None or ban.how != "failures" or name in explained or states_of(data, name):
             continue
-        yield Finding(
+        trouble = trouble_of_refusal(data, [name], node=ban.node, time_us=ban.time_us, context=ids_of(ban))
+        offer = state_cause(
+            state_headline([ban]), CAUSE_UNKNOWN, Phrase("It failed there too often. These files do not show how.")
+        )
+        draft = Finding(
             severity="warning",
-            confidence=CAUSE_UNKNOWN,
-            title=state_headline([ban]),
-            cause=Phrase("It failed there too often. These files do not show how."),
             claim=Claim(stated=ids_of(ban)),
-            resource=name,
-            node=ban.node,
-            time=utc(ban.time_us),
             evidence=quotes(data, ban.sources),
             remedy=(CLEAN_UP, cleanup(data, name, ban.node)),
             verify=(show_scores(data),),
         )
+        yield decided_finding(data, trouble, draft, offer)
 
 
 def drbd_constraint_findings(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
@@ -236,19 +239,22 @@ def drbd_constraint_findings(data: ClusterData, findings: Sequence[Finding]) -> 
         if name is None or not name.startswith(DRBD_CONSTRAINT_PREFIX) or constraint.source in quoted:
             continue
         for clone in constraint.resources[:1]:
-            yield Finding(
-                severity="warning",
-                confidence=CERTAIN,
-                title=Phrase(
+            trouble = trouble_of_state(TroubleKind.REFUSED_START)
+            offer = state_cause(
+                Phrase(
                     "{clone} cannot fail over to every node: the constraint {constraint} forbids its promotion there",
                     clone=clone,
                     constraint=name,
                 ),
-                cause=Phrase(
+                CERTAIN,
+                Phrase(
                     "DRBD set it when it lost the other node, whose data may now be outdated. DRBD removes it when the"
                     " data is in sync again. If it stays after that, the crm-unfence-peer handler is not configured or"
                     " has failed."
                 ),
+            )
+            draft = Finding(
+                severity="warning",
                 evidence=quotes(data, [constraint.source]),
                 remedy=(
                     Phrase("Remove the constraint only if all disks are UpToDate and connected:"),
@@ -259,3 +265,4 @@ def drbd_constraint_findings(data: ClusterData, findings: Sequence[Finding]) -> 
                 ),
                 verify=(Phrase("It must no longer be listed:"), constraints_of(data, clone)),
             )
+            yield decided_finding(data, trouble, draft, offer)

@@ -18,8 +18,10 @@ from ha_report.cluster.time_order import untimed_first
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.findings.fact_sentences import with_reason
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import no_quorum_clause, offline_clause, standby_clause
+from ha_report.diagnosis.findings.trouble_context import facts_made_from, holding, latest_of, trouble_of_refusal
 from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding, stop_all_evidence
 from ha_report.facts.all_facts import facts_of
@@ -37,8 +39,8 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.results.finding import Claim, Finding
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed
 
@@ -60,21 +62,23 @@ def cluster_stopped_findings(data: ClusterData) -> Iterator[Finding]:
         return
     times = [end.begin_us for end in ends.values() if end.is_exact and end.begin_us is not None]
     down = [name for name in stopped_everywhere(data) if is_user_service(data, name)]
-    yield Finding(
-        confidence=CERTAIN,
-        title=Phrase(
-            "Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=abbreviated_list(nodes)
-        ),
-        cause=Phrase("It was shut down cleanly on each of them."),
-        resource=down[0] if down else None,
-        claim=Claim(
-            resources=tuple(down),
-            facts=tuple(fact.id for fact in facts_of(data, FactKind.ABSENT, FactKind.DOWN) if fact.lasts),
-        ),
-        time=utc(max(times, default=None)),
+    trouble = trouble_of_refusal(
+        data,
+        down,
+        time_us=max(times, default=None),
+        facts=tuple(fact.id for fact in facts_of(data, FactKind.ABSENT, FactKind.DOWN) if fact.lasts),
+    )
+    offer = state_cause(
+        Phrase("Nothing is running: the cluster is stopped on all nodes ({nodes})", nodes=abbreviated_list(nodes)),
+        CERTAIN,
+        Phrase("It was shut down cleanly on each of them."),
+    )
+    draft = Finding(
+        claim=Claim(resources=tuple(down)),
         evidence=quotes(data, (end.source for end in ends.values())),
         remedy=(Phrase("Start the cluster on each node:"), start_cluster(data)),
     )
+    yield decided_finding(data, trouble, draft, offer)
 
 
 def _has_stopped(data: ClusterData, absence: list[NodePeriod]) -> bool:
@@ -91,14 +95,17 @@ def not_running_findings(data: ClusterData) -> Iterator[Finding]:
         return
     nodes = [file.node for file in status_outputs if file.node]
     where = listed(nodes) if nodes else Phrase("the node that was queried")
-    yield Finding(
-        confidence=CAUSE_UNKNOWN,
-        title=Phrase("The cluster is not running on {nodes}", nodes=where),
-        cause=Phrase("A status command got no answer there. The state of the cluster on other nodes is unknown."),
-        node=nodes[0] if len(nodes) == 1 else None,
+    trouble = trouble_of_state(TroubleKind.REFUSED_START, node=nodes[0] if len(nodes) == 1 else None)
+    offer = state_cause(
+        Phrase("The cluster is not running on {nodes}", nodes=where),
+        CAUSE_UNKNOWN,
+        Phrase("A status command got no answer there. The state of the cluster on other nodes is unknown."),
+    )
+    draft = Finding(
         evidence=quotes(data, [Source(file.path, 1) for file in status_outputs]),
         remedy=(Phrase("Check on another node whether the cluster is running there:"), watch(data)),
     )
+    yield decided_finding(data, trouble, draft, offer)
 
 
 def failed_resources_without_quorum(data: ClusterData) -> list[str]:
@@ -154,6 +161,9 @@ def no_quorum_findings(data: ClusterData, stopped: list[str], failed: list[str])
         offer = state_cause(
             confidence=confidence, headline=Phrase("No resource is started: {why}", why=why), details=cause
         )
+        trouble = trouble_of_state(
+            TroubleKind.REFUSED_START, context=latest_of(data, holding(data, None, FactKind.NO_QUORUM))
+        )
         draft = Finding(
             severity="error" if _inquorate_status(data) else "warning",
             evidence=lines,
@@ -161,7 +171,7 @@ def no_quorum_findings(data: ClusterData, stopped: list[str], failed: list[str])
             verify=(Phrase("Check that the cluster is quorate:"), QUORUM),
             claim=Claim(includes_quorum=True),
         )
-        yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+        yield decided_finding(data, trouble, draft, offer)
 
 
 def _missing_votes_clause(data: ClusterData) -> Phrase:
@@ -320,13 +330,14 @@ def _waiting_node_findings(data: ClusterData) -> Iterator[Finding]:
             ),
             open_question=Phrase("why the others are missing is not known"),
         )
+        trouble = trouble_of_state(
+            TroubleKind.REFUSED_START, node=node, time_us=event.time_us, context=facts_made_from(data, [event])
+        )
         draft = Finding(
-            node=node,
             claim=Claim(includes_quorum=True),
-            time=utc(event.time_us),
             evidence=quotes(data, [event]),
             remedy=_steps_to_start_other_nodes(data, ()),
             verify=(Phrase("Check that the cluster is quorate:"), QUORUM),
             references=("votequorum(5): wait_for_all",),
         )
-        yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+        yield decided_finding(data, trouble, draft, offer)

@@ -3,7 +3,7 @@
 Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under "Stopped" the nodes without an instance.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import states_of
@@ -11,6 +11,10 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.advice import diagnostic_steps, watch
+from ha_report.diagnosis.causes.cause import Cause
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
+from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.history.disabled_periods import resources_lost_by_rollback
@@ -18,8 +22,10 @@ from ha_report.history.hidden_resources import hidden_resources
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.placement.reasons.without_cib import bans_on
-from ha_report.results.finding import Finding
+from ha_report.results.finding import Basis, Finding
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 
@@ -36,19 +42,23 @@ def hidden_resource_findings(data: ClusterData) -> Iterator[Finding]:
     sentences = [Phrase("This status lists only active resources.")]
     if hidden.disabled:
         sentences.append(disabled)
-    yield Finding(
-        severity="warning" if hidden.missing > hidden.disabled else "notice",
-        confidence=LIKELY,
-        title=Phrase.counted(
+    trouble = trouble_of_state(TroubleKind.REFUSED_START)
+    offer = state_cause(
+        Phrase.counted(
             "{count} of {all} resource instances is not running, and the status does not name it",
             "{count} of {all} resource instances are not running, and the status does not name them",
             hidden.missing,
             all=hidden.configured,
         ),
-        cause=Phrase.joined(sentences),
+        LIKELY,
+        Phrase.joined(sentences),
+    )
+    draft = Finding(
+        severity="warning" if hidden.missing > hidden.disabled else "notice",
         evidence=quotes(data, [hidden.source]),
         remedy=(Phrase("Check which ones they are, and what failed:"), watch(data)),
     )
+    yield decided_finding(data, trouble, draft, offer)
 
 
 def rollback_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
@@ -76,41 +86,30 @@ def missing_replica_findings(data: ClusterData) -> Iterator[Finding]:
         stopped = [state.node for state in others if state.role == "Stopped" and state.node in up]
         if name in failed or not stopped or any(state.runs for state in others):
             continue
-        finding = Finding(
-            severity="warning",
-            confidence=LIKELY,
-            title=Phrase(
-                "{resource} is stopped on {nodes}: no replica would be able to take over from {promoted}",
-                resource=name,
-                nodes=listed(stopped),
-                promoted=instance.node,
-            ),
-            cause=Phrase("These files do not show why."),
+        clause = Phrase(
+            "{resource} is stopped on {nodes}: no replica would be able to take over from {promoted}",
             resource=name,
-            node=stopped[0],
+            nodes=listed(stopped),
+            promoted=instance.node,
+        )
+        draft = Finding(
+            severity="warning",
             evidence=status_line_of(data, stopped[0], "topped"),
-            remedy=(
-                Phrase("Check the fail counts:"),
-                watch(data),
-                *diagnostic_steps(data, name, stopped[0], None),
-            ),
             verify=(Phrase("It must run on both nodes:"), watch(data)),
         )
-        bans = tuple(ban for node in stopped for ban in bans_on(data, name, node))
-        if bans:
-            finding = _with_bans(data, finding, Obstacles("", bans, is_after_failure=False))
-        yield finding
+        trouble = trouble_of_refusal(data, [name], node=stopped[0])
+        yield decided_finding(data, trouble, draft, *_missing_replica_causes(data, name, stopped, clause))
 
 
-def _with_bans(data: ClusterData, finding: Finding, bans: Obstacles) -> Finding:
-    """Return the finding with the constraints that keep the replica from its nodes."""
-    return finding._replace(
-        confidence=CERTAIN,
-        cause="",
-        parts=bans.parts(data, finding.title),
-        evidence=(*quotes(data, bans.sources(bans.roots)), *finding.evidence),
-        remedy=bans.remedy(data),
-    )
+def _missing_replica_causes(data: ClusterData, name: str, nodes: Sequence[str], clause: str) -> Iterator[Cause]:
+    """Offer the constraints that keep a replica from its nodes, and that the reason is not known."""
+    if roots := tuple(ban for node in nodes for ban in bans_on(data, name, node)):
+        bans = Obstacles("", roots, is_after_failure=False)
+        yield state_cause(clause, CERTAIN)._replace(
+            parts=bans.parts(data), evidence=quotes(data, bans.sources(roots)), fix=bans.remedy(data)
+        )
+    steps = Phrase("Check the fail counts:"), watch(data), *diagnostic_steps(data, name, nodes[0], None)
+    yield inferred_cause(clause, LIKELY, Phrase("These files do not show why."), basis=Basis.NONE)._replace(fix=steps)
 
 
 def _nodes_up(data: ClusterData) -> set[str]:

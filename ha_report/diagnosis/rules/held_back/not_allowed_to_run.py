@@ -24,8 +24,10 @@ from ha_report.diagnosis.advice import (
     show_scores,
 )
 from ha_report.diagnosis.findings.fact_sentences import with_reason
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import not_started_clause, stopped_clause
+from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, is_held_by_setting, outage_chains
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.held_back.bans import (
@@ -66,8 +68,8 @@ from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import without_dependencies
 from ha_report.placement.reasons.without_cib import hidden_banned_resources
 from ha_report.results.finding import Basis, Claim, Depth, Finding, Topic
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
@@ -141,18 +143,22 @@ def _intended_stop_findings(data: ClusterData) -> Iterator[Finding]:
     for names in grouped(stopped, lambda name: roots[name].element).values():
         root, state = roots[names[0]], latest_evaluation(data)
         file = state.file if state else ""
-        yield Finding(
-            severity="notice",
-            confidence=CERTAIN,
-            title=Phrase(
+        trouble = trouble_of_state(TroubleKind.REFUSED_START)
+        offer = state_cause(
+            Phrase(
                 "{state} as configured: {why}",
                 state=stopped_clause(data, names, listed(names, 3)),
                 why=next(iter(root_clauses([root])), root.text),
             ),
-            cause=Phrase("The constraint is {id}.", id=root.element) if root.element else "",
+            CERTAIN,
+            Phrase("The constraint is {id}.", id=root.element) if root.element else "",
+        )
+        draft = Finding(
+            severity="notice",
             evidence=Obstacles(file, (root,), is_after_failure=False).proof(data),
             claim=Claim(resources=tuple(names), depth=Depth.ADVICE),
         )
+        yield decided_finding(data, trouble, draft, offer)
 
 
 def _merge_notices(data: ClusterData, disabled: list[Finding]) -> list[Finding]:
@@ -162,17 +168,19 @@ def _merge_notices(data: ClusterData, disabled: list[Finding]) -> list[Finding]:
         return disabled
     names = tuple(name for finding in notices for name in finding.claim.resources)
     commands = (step for finding in notices for step in finding.remedy[1:])
-    combined = Finding(
+    trouble = trouble_of_refusal(data, names)
+    offer = state_cause(
+        Phrase("{state} because target-role is Stopped", state=stopped_clause(data, names)),
+        CERTAIN,
+        Phrase("An administrator stopped them; nothing failed."),
+    )
+    draft = Finding(
         severity="notice",
-        confidence=CERTAIN,
-        resource=notices[0].resource,
-        title=Phrase("{state} because target-role is Stopped", state=stopped_clause(data, names)),
-        cause=Phrase("An administrator stopped them; nothing failed."),
         evidence=tuple(line for finding in notices for line in finding.evidence),
         claim=Claim(resources=names),
         remedy=(Phrase("Start the ones that should be running:"), *commands),
     )
-    return [*(finding for finding in disabled if finding not in notices), combined]
+    return [*(finding for finding in disabled if finding not in notices), decided_finding(data, trouble, draft, offer)]
 
 
 def _disabled_finding(data: ClusterData, name: str, setting: ManualSetting, edges: list[ConstraintEdge]) -> Finding:
@@ -198,16 +206,19 @@ def _disabled_finding(data: ClusterData, name: str, setting: ManualSetting, edge
     if not setting.is_disabled or (service_names <= set(stopped_everywhere(data)) and not is_all_in_maintenance):
         cause = Phrase("Somebody set this. No operation failed.")
         return not_started_finding(data, names, setting.why, cause, evidence, setting.remedy)
-    return Finding(
+    trouble = trouble_of_refusal(data, names)
+    offer = state_cause(
+        Phrase("{state} because {why}", state=stopped_clause(data, names), why=setting.why),
+        CERTAIN,
+        Phrase("An administrator stopped it; nothing failed."),
+    )
+    draft = Finding(
         severity="notice",
-        confidence=CERTAIN,
-        title=Phrase("{state} because {why}", state=stopped_clause(data, names), why=setting.why),
-        cause=Phrase("An administrator stopped it; nothing failed."),
-        resource=name,
         evidence=evidence,
         claim=Claim(resources=tuple(names)),
         remedy=setting.remedy,
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
@@ -226,38 +237,38 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
     summary = stopped_clause(data, stopped)
     if are_all_stopped and len(stopped) > 1:
         summary = Phrase("Nothing is running: {state}", state=summary)
-    cause, lines = _status_hint(data, stopped[0])
-    offer = state_cause(
-        confidence=LIKELY,
-        headline=Phrase("{what}, though no operation is listed as failed", what=summary),
-        details=cause,
-        basis=Basis.NONE,
+    clause = Phrase("{what}, though no operation is listed as failed", what=summary)
+    shown = status_line_of(data, stopped[0], "topped")
+    offers = (
+        state_cause(clause, LIKELY, hint, basis=Basis.NONE)._replace(evidence=(*shown, *lines))
+        for hint, lines in _status_hints(data, stopped[0])
     )
+    trouble = trouble_of_refusal(data, stopped)
     draft = Finding(
         severity="error" if are_all_stopped else "warning",
-        resource=stopped[0],
         claim=Claim(resources=tuple(stopped), depth=Depth.STATE),
-        evidence=(*status_line_of(data, stopped[0], "topped"), *lines),
         remedy=(
             Phrase("Check the configuration and each node's score:"),
             *show_configuration(data),
             show_scores(data),
         ),
     )
-    yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+    yield decided_finding(data, trouble, draft, *offers)
 
 
-def _status_hint(data: ClusterData, resource: str) -> tuple[Phrase, tuple[Evidence, ...]]:
-    """Return a possible reason from the status alone, with its line: a shutdown lock or a revoked ticket."""
+def _status_hints(data: ClusterData, resource: str) -> Iterator[tuple[Phrase, tuple[Evidence, ...]]]:
+    """Yield each possible reason from the status alone, with its line: a shutdown lock or a revoked ticket."""
     if lines := status_line_of(data, resource, "LOCKED"):
-        return Phrase("It is locked to a node that was shut down (shutdown-lock), until that node is back."), lines
+        yield Phrase("It is locked to a node that was shut down (shutdown-lock), until that node is back."), lines
     if lines := status_line_of(data, "", ":", "revoked"):
-        return Phrase(
-            "A ticket is revoked. Resources that depend on a ticket run only at the site that holds it."
-        ), lines
-    return Phrase(
-        "These files do not show why. Look for the reason in the configuration and the scheduler's scores."
-    ), ()
+        yield (
+            Phrase("A ticket is revoked. Resources that depend on a ticket run only at the site that holds it."),
+            lines,
+        )
+    yield (
+        Phrase("These files do not show why. Look for the reason in the configuration and the scheduler's scores."),
+        (),
+    )
 
 
 def _waiting_for_fencing_finding(data: ClusterData, stopped: list[str], unclean: list[str]) -> Finding:
@@ -300,10 +311,9 @@ def _no_eligible_node_findings(data: ClusterData, name: str) -> Iterator[Finding
         headline=with_reason(not_started_clause(data, [name]), Phrase("no node is eligible to run it")),
         details=cause,
     )
+    trouble = trouble_of_refusal(data, [name], time_us=events[-1].time_us)
     draft = Finding(
         severity="warning",
-        resource=name,
-        time=utc(events[-1].time_us),
         evidence=quotes(data, [events[-1], *(constraint.source for constraint in related_constraints[:6])]),
         remedy=(
             Phrase("Check each node's score, and which constraint sets it. Then change that constraint:"),
@@ -312,4 +322,4 @@ def _no_eligible_node_findings(data: ClusterData, name: str) -> Iterator[Finding
         ),
         references=("Pacemaker Explained: location constraints, rules, utilization",),
     )
-    yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+    yield decided_finding(data, trouble, draft, offer)

@@ -13,20 +13,22 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.nodes.unmonitored_services import DeadService, dead_services
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
-from ha_report.diagnosis.findings.fact_sentences import ids_of, with_reason
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
+from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import maintenance_clause, not_started_clause, standby_clause
+from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.evidence.adjacent import setting_in_file
 from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.lasting_facts import facts_at_end
-from ha_report.facts.model import FactKind
+from ha_report.facts.model import FactKind, ids_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Claim, Finding
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_state
@@ -44,14 +46,19 @@ def _standby_finding(data: ClusterData, node: str, *, by_failure: bool) -> Findi
     statement = describe_state(facts) if facts else None
     state = statement.text if statement else standby_clause(data, [node])
     sources = statement.sources if statement else ()
-    return Finding(
-        severity="notice",
-        confidence=CERTAIN,
-        title=Phrase("{state}: no resources can run there", state=state),
-        cause=_why_in_standby(data, node, by_failure=by_failure),
+    trouble = trouble_of_state(
+        TroubleKind.REFUSED_START,
         node=node,
-        time=utc(facts[0].time_us) if facts and facts[0].begin.earliest_us else None,
-        claim=Claim(facts=tuple(fact.id for fact in facts if fact.begin.earliest_us)),
+        time_us=facts[0].time_us if facts and facts[0].begin.earliest_us else None,
+        facts=tuple(fact.id for fact in facts if fact.begin.earliest_us),
+    )
+    offer = state_cause(
+        Phrase("{state}: no resources can run there", state=state),
+        CERTAIN,
+        _why_in_standby(data, node, by_failure=by_failure),
+    )
+    draft = Finding(
+        severity="notice",
         evidence=(
             *quotes(data, sources),
             *status_line_of(data, node, "tandby"),
@@ -59,6 +66,7 @@ def _standby_finding(data: ClusterData, node: str, *, by_failure: bool) -> Findi
         ),
         remedy=tuple(_steps_to_end_standby(data, node, by_failure=by_failure)),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _why_in_standby(data: ClusterData, node: str, *, by_failure: bool) -> str:
@@ -131,11 +139,12 @@ def maintenance_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
             " shows the last known state."
         ),
     )
+    trouble = trouble_of_refusal(
+        data, down, node=nodes[0] if nodes else None, context=ids_of(*facts_at_end(data, FactKind.MAINTENANCE))
+    )
     draft = Finding(
         severity="error" if down else "notice",
         claim=Claim(resources=tuple(down), stated=ids_of(*facts_at_end(data, FactKind.MAINTENANCE))),
-        resource=down[0] if down else None,
-        node=nodes[0] if nodes else None,
         evidence=(
             *quotes(data, [source]),
             *status_line_of(data, nodes[0] if nodes else "", "aintenance"),
@@ -146,25 +155,26 @@ def maintenance_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
             *end_commands,
         ),
     )
-    yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+    yield decided_finding(data, trouble, draft, offer)
 
 
 def _unnoticed_failure_finding(data: ClusterData, dead: list[DeadService], end_commands: tuple[str, ...]) -> Finding:
     """Return the finding that services died unnoticed, as the cluster monitors nothing in maintenance mode."""
-    return Finding(
-        confidence=LIKELY,
-        title=Phrase(
+    trouble = trouble_of_refusal(data, [dead[0].resource], node=dead[0].node)
+    offer = state_cause(
+        Phrase(
             "{resources} is not running, though the status shows it as started: the cluster is in maintenance and"
             " monitors nothing",
             resources=listed(
                 Phrase("{resource} on {node}", resource=service.resource, node=service.node) for service in dead
             ),
         ),
-        cause=Phrase(
+        LIKELY,
+        Phrase(
             "It was not running when the files were gathered. In maintenance mode, the cluster does not restart it."
         ),
-        resource=dead[0].resource,
-        node=dead[0].node,
+    )
+    draft = Finding(
         evidence=(
             *quotes(data, [property_source(data, "maintenance-mode", "is-managed-default")]),
             *(line for service in dead for line in service.evidence),
@@ -177,3 +187,4 @@ def _unnoticed_failure_finding(data: ClusterData, dead: list[DeadService], end_c
             *end_commands,
         ),
     )
+    return decided_finding(data, trouble, draft, offer)

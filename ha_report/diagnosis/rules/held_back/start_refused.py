@@ -9,16 +9,15 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.advice import watch
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import with_reason
-from ha_report.diagnosis.findings.from_records import decided_finding
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
+from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.history.last_state import is_down_now
 from ha_report.incidents.resource_downtime import outage_periods
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import WHAT_LED_TO_IT, Basis, Claim, Finding
-from ha_report.times import utc
-from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed
 
 
@@ -52,16 +51,14 @@ def not_started_finding(
         headline=_headline(data, names, why),
         open_question=WHAT_LED_TO_IT if is_explained else None,
     )
+    trouble = trouble_of_refusal(data, names, node=node, time_us=down_since_us(data, names))
     draft = Finding(
-        resource=names[0],
         claim=Claim(resources=tuple(names), includes_quorum=lacks_quorum),
-        node=node,
-        time=utc(down_since_us(data, names)),
         evidence=evidence,
         remedy=remedy,
         verify=(watch(data),),
     )
-    return decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _basis(data: ClusterData, names: Sequence[str], evidence: Sequence[Evidence], confidence: Confidence) -> Basis:

@@ -15,7 +15,10 @@ from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import RUNNING, Evidence, ResourceState, base_name
 from ha_report.diagnosis.advice import manage, start, watch
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import running_clause
+from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.evidence.adjacent import setting_of_resource
 from ha_report.files.safe_regex import lazy_compile
@@ -116,15 +119,14 @@ def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
             len(names),
             state=running_clause(data, names, nodes),
         )
-    yield Finding(
+    trouble = trouble_of_refusal(data, [names[0]], node=states[0].node)
+    offer = state_cause(
+        title,
+        LIKELY,
+        Phrase.joined([Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."), waits]),
+    )
+    draft = Finding(
         severity="error" if stopping else "warning",
-        confidence=LIKELY,
-        title=title,
-        cause=Phrase.joined(
-            [Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."), waits]
-        ),
-        resource=names[0],
-        node=states[0].node,
         evidence=(*status_line_of(data, names[0], "unmanaged"), *stopping),
         remedy=(
             Phrase(
@@ -138,6 +140,7 @@ def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
         ),
         verify=(Phrase("Check that no resource is unmanaged:"), watch(data)),
     )
+    yield decided_finding(data, trouble, draft, offer)
 
 
 def _is_running_unmanaged(state: ResourceState) -> bool:

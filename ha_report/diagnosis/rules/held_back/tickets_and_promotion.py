@@ -27,7 +27,8 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import refused_copies
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.findings.fact_sentences import with_reason
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.promotion_waits import wait_finding, waits_for_failed_start
 from ha_report.diagnosis.findings.state_clauses import (
     despite_running,
@@ -36,6 +37,7 @@ from ha_report.diagnosis.findings.state_clauses import (
     unpromoted_clause,
 )
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
+from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_down_now
@@ -46,7 +48,6 @@ from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.without_cib import hidden_banned_resources
 from ha_report.results.finding import Claim, Finding
 from ha_report.translation import Phrase
-from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
@@ -66,10 +67,10 @@ def _waiting_agent_findings(data: ClusterData, stopped: list[str]) -> Iterator[F
     if is_blocked_by_lost_quorum(data) or unclean_nodes(data):
         return
     for name, instances in _unpromoted_clones(data).items():
-        if finding := wait_finding(data, name):
-            clone = instances[0].parent or name
-            dependents = (other for other in stopped if _is_colocated_with_promoted(data, other, clone))
-            yield finding._replace(claim=Claim(resources=(name, *dependents)))
+        clone = instances[0].parent or name
+        dependents = [other for other in stopped if _is_colocated_with_promoted(data, other, clone)]
+        if finding := wait_finding(data, name, dependents):
+            yield finding
 
 
 def _forbidden_promotion_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
@@ -88,16 +89,16 @@ def _forbidden_promotion_findings(data: ClusterData, stopped: list[str]) -> Iter
         full_title = title + _dependents_suffix(dependents)
         is_intended = blocking.roots[0].kind == "not-to-be-promoted" and not dependents
         offer = state_cause(confidence=LIKELY, headline=full_title if len(full_title) <= LONGEST_HEADLINE else title)
+        trouble = trouble_of_refusal(data, (name, *dependents))
         draft = Finding(
             severity="notice" if is_intended else "error",
-            parts=blocking.parts(data, title),
-            resource=name,
+            parts=blocking.parts(data, why),
             claim=Claim(resources=(name, *dependents)),
             evidence=blocking.proof(data),
             remedy=(*blocking.remedy(data), *_promotion_score_steps(data, blocking)),
             verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
         )
-        yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+        yield decided_finding(data, trouble, draft, offer)
 
 
 def _has_other_cause(data: ClusterData, name: str, blocking: Obstacles) -> bool:
@@ -165,8 +166,8 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
             headline=title,
             details=cause + _promotion_ban_sentence(bans) + _newer_data_sentence([] if is_promoting else offline),
         )
+        trouble = trouble_of_refusal(data, (name, *dependents))
         draft = Finding(
-            resource=name,
             claim=Claim(resources=(name, *dependents)),
             evidence=quotes(data, [constraint.source for constraint in (*bans, clone, *colocations) if constraint]),
             remedy=remedy,
@@ -174,8 +175,8 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
         )
         from ha_report.diagnosis.findings.stalled_operations import first_stalled  # noqa: PLC0415 - rarely needed
 
-        stalled = first_stalled(data, instances, draft._replace(cause=cause))
-        yield stalled or decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+        stalled = first_stalled(data, instances, draft._replace(resource=name), cause)
+        yield stalled or decided_finding(data, trouble, draft, offer)
 
 
 def _cause_and_remedy(data: ClusterData, name: str, instances: list[ResourceState]) -> tuple[Phrase, tuple[str, ...]]:
@@ -298,12 +299,12 @@ def _missing_ticket_findings(data: ClusterData, stopped: list[str]) -> Iterator[
                 " shows that it was granted to this one."
             ),
         )
+        trouble = trouble_of_refusal(data, names)
         draft = Finding(
             severity="warning",  # the other site of a geo cluster has no ticket, either
-            resource=names[0],
             claim=Claim(resources=tuple(names)),
             evidence=quotes(data, [constraint.source]),
             remedy=tuple(grant_ticket(data, ticket)),
             verify=(Phrase("The ticket must be granted:"), SHOW_TICKETS),
         )
-        yield decided_finding(data, TroubleKind.REFUSED_START, draft, offer)
+        yield decided_finding(data, trouble, draft, offer)

@@ -1,12 +1,16 @@
 """Nodes and replicas that are up but could not take over: their health is bad, or their promotion score is negative."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import properties_of
 from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.copies.states import copies_at
 from ha_report.diagnosis.advice import watch_attributes
+from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, outage_chains
 from ha_report.diagnosis.reason_chain.origins import latest_answers, with_origins
 from ha_report.history.last_state import resource_location
@@ -48,14 +52,14 @@ def unpromotable_replica_findings(data: ClusterData) -> Iterator[Finding]:
             if reason.kind == "no-promotion-score" and reason.value
         ]
         if replicas and len(scores) == len(replicas) and not _is_out_of_sync(data, name):
-            finding = _finding(data, Phrase("No replica of {resource} can take over", resource=name), scores)
+            finding = _finding(data, Phrase("No replica of {resource} can take over", resource=name), scores, [name])
             steps = (
                 Phrase(
                     "Repair the replication, and the agent raises the scores. Do not raise one by hand: that instance may lack data. Check them:"
                 ),
                 watch_attributes(data),
             )
-            yield finding._replace(resource=name, remedy=steps)
+            yield finding._replace(remedy=steps)
 
 
 def _is_out_of_sync(data: ClusterData, resource: str) -> bool:
@@ -67,17 +71,17 @@ def _is_out_of_sync(data: ClusterData, resource: str) -> bool:
     )
 
 
-def _finding(data: ClusterData, subject: str, reasons: list[Reason]) -> Finding:
+def _finding(data: ClusterData, subject: Phrase, reasons: list[Reason], names: Sequence[str] = ()) -> Finding:
     state, chains = latest_evaluation(data), tuple(with_origins(data, reason) for reason in reasons)
     blocking = Obstacles(state.file if state else "", chains, is_after_failure=False)
-    title = Phrase("{title}: {why}", title=subject, why=root_clauses(chains)[0])
-    return Finding(
+    why = root_clauses(chains)[0]
+    trouble = trouble_of_refusal(data, names, node=reasons[0].node)
+    offer = state_cause(with_reason(subject, why), LIKELY)
+    draft = Finding(
         severity="warning",
-        confidence=LIKELY,
-        title=title,
-        parts=blocking.parts(data, title),
-        node=reasons[0].node,
+        parts=blocking.parts(data, why),
         evidence=blocking.proof(data),
         remedy=blocking.remedy(data),
         claim=Claim(lacks_redundancy=True),
     )
+    return decided_finding(data, trouble, draft, offer)

@@ -11,6 +11,8 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.row_causes import row_cause
 from ha_report.diagnosis.causes.symptom_match import error_class_symptom
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.clues import clue_of
@@ -19,6 +21,7 @@ from ha_report.evidence.repeated_errors import repeated_error
 from ha_report.evidence.used_things import used_things
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
+from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.message_form import clause_of
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
@@ -26,6 +29,7 @@ from ha_report.logs.reader.message import LogMessage
 from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 _MAX_CHANGES = 2
@@ -44,7 +48,7 @@ def service_repeats_error(data: ClusterData, findings: Sequence[Finding]) -> Ite
         if run.end_us is not None or run.resource in explained:
             continue
         if repeats := repeated_error(data, run, partial(_is_fault, data, run)):
-            yield _with_stated_cause(data, run, repeats[-1], _finding(data, run, repeats))
+            yield _finding(data, run, repeats)
 
 
 def _is_fault(data: ClusterData, run: RunInterval, message: LogMessage) -> bool:
@@ -64,47 +68,38 @@ def _stated_cause(data: ClusterData, run: RunInterval, message: LogMessage) -> C
     return row_cause(data, trouble, found, Cause(CauseKind.RULE, Basis.NONE, "possible", ""), None)[0]
 
 
-def _with_stated_cause(data: ClusterData, run: RunInterval, message: LogMessage, finding: Finding) -> Finding:
-    """Replace the quotation with the words and steps of its row, if it has one."""
-    cause = _stated_cause(data, run, message)
-    if cause is None or not cause.basis.names_cause:
-        return finding
-    return finding._replace(
-        title=Phrase("{state}, but {why}", state=running_clause(data, [run.resource], [run.node]), why=cause.clause),
-        cause=Phrase.joined([cause.details, finding.cause]),
-        remedy=(*cause.fix, *finding.remedy),
-        claim=finding.claim._replace(basis=cause.basis),
-    )
+def _causes(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage]) -> Iterator[Cause]:
+    """Offer the words and steps of the message's row, if it has one, and the message itself."""
+    state = running_clause(data, [run.resource], [run.node])
+    count = Phrase("The error appears at least {count} times, and continues to the end of the log.", count=len(repeats))
+    row = _stated_cause(data, run, repeats[-1])
+    if row and row.basis.names_cause:
+        clause = Phrase("{state}, but {why}", state=state, why=row.clause)
+        yield state_cause(clause, LIKELY, Phrase.joined([row.details, count]), basis=row.basis)._replace(fix=row.fix)
+    clause = Phrase("{state}, but keeps logging: {words}", state=state, words=clause_of(clue_of(repeats[0]).text))
+    yield inferred_cause(clause, LIKELY, count, basis=Basis.QUOTED)
 
 
 def _finding(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage]) -> Finding:
     first, last = clue_of(repeats[0]), clue_of(repeats[-1])
-    return Finding(
+    trouble = trouble_of_state(TroubleKind.MESSAGE, resource=run.resource, node=run.node, time_us=repeats[0].time_us)
+    draft = Finding(
         severity="warning",
-        confidence="likely",
-        title=Phrase(
-            "{state}, but keeps logging: {words}",
-            state=running_clause(data, [run.resource], [run.node]),
-            words=clause_of(first.text),
-        ),
-        cause=Phrase(
-            "The error appears at least {count} times, and continues to the end of the log.", count=len(repeats)
-        ),
         node=run.node,  # and no resource, as it explains none of its failures or outages
         time=utc(repeats[0].time_us),
         evidence=(*first.proof, *last.proof),
-        parts=tuple(_changes_before(data, run, repeats[0])),
+        parts=tuple(_changes_before(data, trouble, repeats[0])),
         remedy=(
             Phrase("Check whether clients can use {resource}; its monitor may not notice.", resource=run.resource),
         ),
-        claim=Claim(basis=Basis.QUOTED, is_live_warning=True),
+        claim=Claim(is_live_warning=True),
     )
+    return decided_finding(data, trouble, draft, *_causes(data, run, repeats))
 
 
-def _changes_before(data: ClusterData, run: RunInterval, error: LogMessage) -> list[Part]:
+def _changes_before(data: ClusterData, trouble: Trouble, error: LogMessage) -> list[Part]:
     """Return the last changes that name the service or something in its error."""
     period = TimeRange(error.time_us - TROUBLE_ONSET, error.time_us)
-    trouble = Trouble(TroubleKind.MESSAGE, run.resource, run.node, error.time_us, period)
-    used = used_things(data, voice_of_resource(data, run.resource), (error.text,), ())
+    used = used_things(data, voice_of_resource(data, trouble.resource), (error.text,), ())
     done = [clue for clue in evidence_on(data, trouble).done(period, used) if used.is_named_in(clue.text)]
     return [Part(Aspect.CHANGED, Phrase("{change}.", change=clue.text), clue.proof) for clue in done[-_MAX_CHANGES:]]

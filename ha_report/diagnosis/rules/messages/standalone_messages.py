@@ -17,11 +17,10 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.pasted_lines import is_at_the_end
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.claim_subjects import has_only_notices
-from ha_report.diagnosis.findings.concerned_facts import open_fencing, state_of_drbd
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.trouble_context import facts_made_from, open_fencing, outage_of_drbd
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.facts.model import Fact
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.later_recovery import (
     cluster_recovered_after,
@@ -56,14 +55,7 @@ _PLACEHOLDER_FIELDS = (
 _LEFTOVER = lazy_compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
-def _concerned_facts(data: ClusterData, finding: Finding) -> Iterator[Fact]:
-    quoted = {(line.file, line.line) for line in finding.evidence}
-    if any((event.file, event.line) in quoted for event in events_of(data, "drbd-split-brain")):
-        return state_of_drbd(data, finding)
-    return open_fencing(data, finding)
-
-
-@rule("lone-report", after_others=True, concerns=_concerned_facts)
+@rule("lone-report", after_others=True)
 def lone_report(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say what the most serious message in a log means, if no other rule finds a cause and no recovery follows it."""
     is_alone = has_only_notices(data, findings)
@@ -148,9 +140,13 @@ def _finding(data: ClusterData, symptom: Symptom, events: list[Event], frame: Fi
         time=utc(event.time_us),
         evidence=quotes(data, events[:_MAX_QUOTED]),
     )
-    trouble = from_failures.trouble_of_reports(data, TroubleKind.MESSAGE, events[:_MAX_QUOTED], names)
+    if event.kind == "drbd-split-brain":
+        context = outage_of_drbd(data, event.time_us)
+    else:
+        context = facts_made_from(data, events) or open_fencing(data, event.node, event.time_us)
+    trouble = from_failures.trouble_of_reports(data, TroubleKind.MESSAGE, events[:_MAX_QUOTED], names, context=context)
     match = FoundSymptom(symptom, {}, agent_known=False, message=event.text)
-    finding = investigate_draft(data, offer, draft, trouble, frame, match)
+    finding = decided_finding(data, trouble, draft, offer, frame=frame, match=match)
     if symptom.event == "cannot-run":
         return _with_leftover_constraints(data, finding)
     return finding

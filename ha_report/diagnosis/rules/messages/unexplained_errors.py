@@ -17,9 +17,11 @@ from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.causes.symptom_search import symptom_without_context
 from ha_report.diagnosis.claim_subjects import has_only_notices
-from ha_report.diagnosis.findings.from_cause import also_relevant, investigate_draft
+from ha_report.diagnosis.findings.from_cause import also_relevant, decided_finding
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
+from ha_report.diagnosis.findings.trouble_context import facts_made_from
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
 from ha_report.facts.all_facts import facts_during
@@ -39,8 +41,8 @@ from ha_report.logs.lines.message_clarity import clarity, crashed_script, withou
 from ha_report.logs.lines.message_form import bare_message, is_complaint
 from ha_report.logs.lines.pasted_text import pasted_text
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.wording.phrases import join_escaped_lines, listed
 
@@ -78,10 +80,13 @@ def unexplained_errors(data: ClusterData, findings: Sequence[Finding]) -> Iterat
             return
         error_groups = _with_pasted_errors(data, error_groups)
     if error_groups:
-        finding, event = _finding(data, error_groups), error_groups[0].first.event
-        if event and len(error_groups) == 1 and (known_finding := finding_for_message(data, event)):
-            finding = known_finding._replace(symptom=None, claim=finding.claim)  # it still ranks as a quotation
-        yield finding
+        event = error_groups[0].first.event
+        if event and len(error_groups) == 1 and (known := finding_for_message(data, event)):
+            # It still ranks as a quotation.
+            claim = known.claim._replace(depth=Depth.QUOTATION, basis=Basis.QUOTED)
+            yield known._replace(symptom=None, open_question=None, claim=claim)
+        else:
+            yield _finding(data, error_groups)
     elif not findings and (harmless := _selected_harmless_errors(data)):
         yield _harmless_finding(data, harmless)
 
@@ -166,16 +171,18 @@ def _selected_harmless_errors(data: ClusterData) -> list[Event]:
 
 def _harmless_finding(data: ClusterData, events: list[Event]) -> Finding:
     """Return the answer for somebody who pasted only errors that name no cause."""
-    return Finding(
+    trouble = trouble_of_state(TroubleKind.MESSAGE, node=events[0].writer, time_us=events[0].time_us)
+    offer = state_cause(
+        Phrase("This error does not explain an outage: {words}", words=bare_message(events[0].text)),
+        LIKELY,
+        Phrase("Healthy clusters log it too, or it only refers to the errors before it."),
+    )
+    draft = Finding(
         severity="notice",
-        confidence=LIKELY,
-        title=Phrase("This error does not explain an outage: {words}", words=bare_message(events[0].text)),
-        cause=Phrase("Healthy clusters log it too, or it only refers to the errors before it."),
-        node=events[0].writer,
-        time=utc(events[0].time_us),
         evidence=quotes(data, events[:_MAX_EVIDENCE]),
         remedy=(Phrase("If something is down, give ha-report the full cluster log for that time."),),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _explained_messages(data: ClusterData, findings: Sequence[Finding]) -> set[str]:
@@ -291,12 +298,18 @@ def _finding(data: ClusterData, error_groups: list[_ErrorGroup]) -> Finding:
         step = Phrase(
             "Give ha-report the full cluster log for that time. It will show what failed because of this problem."
         )
-    return Finding(
+    trouble = trouble_of_state(
+        TroubleKind.MESSAGE,
+        node=first.node,
+        time_us=first.event and first.event.time_us,
+        context=facts_made_from(data, (group.first.event for group in error_groups[:_MAX_EVIDENCE])),
+    )
+    offer = inferred_cause(
+        title, POSSIBLE, Phrase("ha-report does not know what these messages mean for the cluster."), basis=Basis.QUOTED
+    )
+    draft = Finding(
         severity="warning",
-        confidence=POSSIBLE,
         claim=Claim(depth=Depth.QUOTATION),
-        title=title,
-        cause=Phrase("ha-report does not know what these messages mean for the cluster."),
         parts=(
             Part(Aspect.CAUSE, full_message if len(title) > LONGEST_HEADLINE else ""),
             *(
@@ -305,11 +318,10 @@ def _finding(data: ClusterData, error_groups: list[_ErrorGroup]) -> Finding:
             ),
             *_error_count_parts(error_groups),
         ),
-        node=first.node,
-        time=utc(first.event and first.event.time_us),
         evidence=quotes(data, [group.first.source for group in error_groups[:_MAX_EVIDENCE]]),
         remedy=(step,),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _error_count_parts(error_groups: list[_ErrorGroup]) -> Iterator[Part]:
@@ -331,13 +343,13 @@ def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: Paste
     draft = Finding(node=line.node, evidence=quotes(data, [line.source]))
     writer = _writer_label(line, Phrase("A service"))
     frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
-    finding = investigate_draft(
+    finding = decided_finding(
         data,
-        offer,
-        draft,
         Trouble(TroubleKind.MESSAGE, NO_RESOURCE, line.node),
-        frame,
-        symptom_match._replace(agent_known=False),
+        draft,
+        offer,
+        frame=frame,
+        match=symptom_match._replace(agent_known=False),
     )
     # This trouble has no lines of its own for a quotation to cite.
     parts = (part._replace(proof=draft.evidence) if part.words and not part.proof else part for part in finding.parts)

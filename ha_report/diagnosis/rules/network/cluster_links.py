@@ -31,11 +31,13 @@ from ha_report.diagnosis.causes.cause import Cause
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.node_causes import token_timeout_parts
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
-from ha_report.diagnosis.findings.from_records import state_cause, with_decision
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, with_reason
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
+from ha_report.diagnosis.findings.trouble_context import facts_made_from, fault_of_network
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.episodes import episodes_during
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.network_episodes import (
     Silence,
     is_part_of_departure,
@@ -51,10 +53,9 @@ from ha_report.history.model import AWAY_STATES
 from ha_report.history.periods import history_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part
-from ha_report.times import utc
 from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import trouble_of_link
-from ha_report.troubles.model import TroubleKind
+from ha_report.troubles.from_states import trouble_of_state
+from ha_report.troubles.model import Trouble, TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed
 
 _CANNOT_FORM = "corosync-cannot-form"
@@ -99,16 +100,17 @@ def _findings_from_status(data: ClusterData) -> Iterator[Finding]:
         if len(status.down) == len(status.links):
             title = Phrase("All links from {node|this node} to {peer|the others} are down", **words)
             steps.insert(0, Phrase("Check that the cluster is running on {peer|the others}.", **words))
-        finding = Finding(
+        trouble = trouble_of_state(
+            TroubleKind.LINK, node=status.node and name_if_known(status.node), context=fault_of_network(data, None)
+        )
+        offer = state_cause(title, CAUSE_UNKNOWN)
+        draft = Finding(
             severity="warning",
-            confidence=CAUSE_UNKNOWN,
-            title=title,
-            node=status.node and name_if_known(status.node),
             evidence=quotes(data, [link.source for link in status.down]),
             remedy=(*steps, networking.INTERFACES),
             verify=(LINKS,),
         )
-        yield with_decision(data, TroubleKind.LINK, finding)
+        yield decided_finding(data, trouble, draft, offer)
         return
 
 
@@ -129,17 +131,19 @@ def _interface_down_findings(data: ClusterData) -> Iterator[Finding]:
     for node, event in last.items():
         time_us = event.time_us or START_OF_TIME
         if event.value == "down" and not episodes_during(data, (time_us, END_OF_TIME)):
-            finding = Finding(
+            trouble = trouble_of_state(
+                TroubleKind.LINK, node=node, time_us=event.time_us, context=fault_of_network(data, event.time_us)
+            )
+            offer = state_cause(
+                Phrase("corosync on {node|this node} reports that its network interface is down", node=node), CERTAIN
+            )
+            draft = Finding(
                 severity="warning",
-                confidence=CERTAIN,
-                title=Phrase("corosync on {node|this node} reports that its network interface is down", node=node),
-                node=node,
-                time=utc(event.time_us),
                 evidence=quotes(data, [event]),
                 remedy=(Phrase("Check the interface, its cable and the switch."), networking.INTERFACES),
                 verify=(LINKS,),
             )
-            yield with_decision(data, TroubleKind.LINK, finding)
+            yield decided_finding(data, trouble, draft, offer)
 
 
 def _all_rings_faulty_findings(data: ClusterData) -> Iterator[Finding]:
@@ -151,16 +155,19 @@ def _all_rings_faulty_findings(data: ClusterData) -> Iterator[Finding]:
         faulty = _faulty_rings(data, problem.node) if problem.symptom.id == _CANNOT_FORM else []
         if len(faulty) < 2:  # noqa: PLR2004 - corosync has two rings at most
             continue
-        finding = Finding(
-            confidence=CAUSE_UNKNOWN,
-            title=Phrase(
+        trouble = trouble_of_state(
+            TroubleKind.LINK, node=problem.node, time_us=faulty[0].time_us, context=facts_made_from(data, faulty)
+        )
+        offer = state_cause(
+            Phrase(
                 "corosync on {node} cannot form a cluster: both rings are FAULTY, {interfaces}",
                 node=problem.node or Phrase("this node"),
                 interfaces=listed(event.node for event in faulty if event.node),
             ),
+            CAUSE_UNKNOWN,
+        )
+        draft = Finding(
             parts=(Part(Aspect.OPEN, Phrase("The other nodes are down, or both ring networks are.")),),
-            node=problem.node,
-            time=utc(faulty[0].time_us),
             evidence=quotes(data, [*faulty, problem.events[0]]),
             remedy=(
                 Phrase("Check which nodes and links are up:"),
@@ -170,7 +177,7 @@ def _all_rings_faulty_findings(data: ClusterData) -> Iterator[Finding]:
             ),
             verify=(LINKS,),
         )
-        yield with_decision(data, TroubleKind.LINK, finding)
+        yield decided_finding(data, trouble, draft, offer)
 
 
 def _faulty_rings(data: ClusterData, node: str | None) -> list[Event]:
@@ -191,38 +198,37 @@ def _faulty_rings(data: ClusterData, node: str | None) -> list[Event]:
 def _lost_token_finding(data: ClusterData, silence: Silence) -> Finding:
     """Return the finding that corosync lost contact, with the fault of a network card and the fencing that followed."""
     event = silence.report
-    card = card_fault(data, trouble_of_link(data, event.writer, event.time_us))
+    context = facts_made_from(data, [event]) or fault_of_network(data, event.time_us)
+    trouble = trouble_of_state(TroubleKind.LINK, node=event.writer, time_us=event.time_us, context=context)
     title = Phrase("{node|This node} lost contact with another node", node=event.writer)
     unknown = Part(Aspect.OPEN, Phrase("These files do not show which node it was, or whether it came back."))
-    finding = Finding(
-        confidence=LIKELY,
-        title=title,
-        node=event.writer,
-        time=utc(event.time_us),
+    draft = Finding(
         evidence=quotes(data, [event]),
         parts=tuple(fact_parts(data, silence.fenced, Aspect.IMPACT) or [unknown]),
         remedy=(Phrase("Check which nodes and links are up:"), LINKS),
         verify=(LINKS,),
     )
-    if not card:
-        parts = *token_timeout_parts(data, event.writer), *finding.parts
-        return with_decision(data, TroubleKind.LINK, finding._replace(parts=parts))
-    offer = state_cause(Phrase("{title}: {why}", title=title, why=card.fault), LIKELY)
-    offer = offer._replace(evidence=card.lines, fix=(*card.remedy, *finding.remedy))
-    return with_decision(data, TroubleKind.LINK, finding, offer)
+    offers = [inferred_cause(title, LIKELY)._replace(parts=token_timeout_parts(data, event.writer))]
+    if card := card_fault(data, trouble):
+        offers.append(
+            state_cause(with_reason(title, card.fault), LIKELY)._replace(evidence=card.lines, fix=card.remedy)
+        )
+    return decided_finding(data, trouble, draft, *offers)
 
 
 def _no_link_finding(data: ClusterData, event: Event) -> Finding:
     """Return the finding that the last link to a node is down."""
     peer = _peer(data, event.value or "")
-    finding = Finding(
-        confidence=CAUSE_UNKNOWN,
-        title=Phrase("{node|This node} lost its last link to {peer}", node=event.writer, peer=peer),
+    trouble = trouble_of_state(
+        TroubleKind.LINK, node=event.writer, time_us=event.time_us, context=fault_of_network(data, event.time_us)
+    )
+    offer = state_cause(
+        Phrase("{node|This node} lost its last link to {peer}", node=event.writer, peer=peer), CAUSE_UNKNOWN
+    )
+    draft = Finding(
         parts=(
             Part(Aspect.OPEN, Phrase("These files do not show whether {peer} is down or only cut off.", peer=peer)),
         ),
-        node=event.writer,
-        time=utc(event.time_us),
         evidence=quotes(data, [event]),
         remedy=(
             Phrase("Check whether {peer} is running, then check the network to it:", peer=peer),
@@ -233,8 +239,8 @@ def _no_link_finding(data: ClusterData, event: Event) -> Finding:
     )
     if event.time_us is not None and (back_us := _reunited_us(data, event.writer, peer, event.time_us)):
         steps = tuple(previous_boot_steps(data, peer, event.time_us))
-        finding = finding._replace(parts=(), remedy=steps, claim=Claim(over_us=back_us))
-    return with_decision(data, TroubleKind.LINK, finding)
+        draft = draft._replace(parts=(), remedy=steps, claim=Claim(over_us=back_us))
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _reunited_us(data: ClusterData, node: str | None, peer: str, lost_us: int) -> int | None:
@@ -262,32 +268,28 @@ def _link_down_finding(data: ClusterData, losses: list[Fact], no_link_reports: l
     if len(shared) == 1 and (common := shared.pop()):
         node = name_if_known(common) or node
     last = [report for report in no_link_reports if link.lasts and report.writer == link.node][:1]
-    finding = Finding(
+    trouble = trouble_of_state(TroubleKind.LINK, node=node, time_us=link.time_us, facts=ids_of(link, *losses))
+    offer = inferred_cause(headline(link), CERTAIN)
+    draft = Finding(
         severity="warning",
-        confidence=CERTAIN,
-        title=headline(link),
         parts=(
             *_ring_address_parts(data, [link]),
             Part(Aspect.CAUSE, Phrase("corosync then reported that it had no link left.") if last else ""),
         ),
-        node=node,
-        time=utc(link.time_us),
         evidence=quotes(data, [*(fact.sources[0] for fact in (link, *losses[:3])), *last]),
-        remedy=(Phrase("Check the interface, its cable, the switch and the firewall."), networking.INTERFACES.on(node)),
         verify=(LINKS,),
-        claim=Claim(facts=ids_of(link, *losses), over_us=link.end.latest_us if link.end else None),
+        claim=Claim(over_us=link.end.latest_us if link.end else None),
     )
-    return with_decision(data, TroubleKind.LINK, finding, *_card_causes(data, finding, link.time_us))
+    steps = Phrase("Check the interface, its cable, the switch and the firewall."), networking.INTERFACES.on(node)
+    return decided_finding(data, trouble, draft, offer._replace(fix=steps), *_card_causes(data, trouble, offer.clause))
 
 
-def _card_causes(
-    data: ClusterData, loss: Finding, time_us: int | None, later_steps: tuple[str, ...] = ()
-) -> Iterator[Cause]:
+def _card_causes(data: ClusterData, loss: Trouble, clause: str) -> Iterator[Cause]:
     """Offer the fault of a network card as the cause of a lost link."""
-    if card := card_fault(data, trouble_of_link(data, loss.node, time_us)):
+    if card := card_fault(data, loss):
         details = Phrase("{node} lost it because {fault}.", node=loss.node, fault=card.fault)
-        offer = state_cause(loss.title, CERTAIN, details)
-        yield offer._replace(clause=card.fault, evidence=card.lines, fix=(*card.remedy, *later_steps))
+        offer = state_cause(clause, CERTAIN, details)
+        yield offer._replace(clause=card.fault, evidence=card.lines, fix=card.remedy)
 
 
 def _ring_address_parts(data: ClusterData, links: list[Fact]) -> Iterator[Part]:
@@ -312,19 +314,23 @@ def ethmonitor_findings(data: ClusterData) -> Iterator[Finding]:
 def _dead_interface_finding(data: ClusterData, error: TimedEvent) -> Finding:
     node, monitor, time_us = error.writer, error.resource, error.time_us
     links = links_of_node(data, node, time_us)
-    finding = Finding(
+    trouble = trouble_of_state(
+        TroubleKind.LINK,
+        node=node,
+        time_us=time_us,
+        facts=ids_of(*links, *outages_after_network_loss(data, node, time_us)),
+    )
+    offer = inferred_cause(
+        Phrase("{node} lost the network link that {monitor} watches", node=node, monitor=monitor), CERTAIN
+    )
+    draft = Finding(
         severity="warning",
-        confidence=CERTAIN,
-        title=Phrase("{node} lost the network link that {monitor} watches", node=node, monitor=monitor),
         parts=(
             *fact_parts(data, links[:1]),
             *_ring_address_parts(data, links[:1]),
             *planned_move_parts(data, node, time_us),
         ),
-        node=node,
-        time=utc(time_us),
         evidence=quotes(data, [error]),
-        claim=Claim(facts=ids_of(*links, *outages_after_network_loss(data, node, time_us))),
         remedy=(Phrase("Check the interface, its cable and the switch."), networking.INTERFACES.on(node)),
         verify=(
             Phrase("All links must be connected, and the attribute that {monitor} sets must be 1:", monitor=monitor),
@@ -333,7 +339,7 @@ def _dead_interface_finding(data: ClusterData, error: TimedEvent) -> Finding:
         ),
         references=("ocf:heartbeat:ethmonitor",),
     )
-    return with_decision(data, TroubleKind.LINK, finding, *_card_causes(data, finding, time_us, finding.remedy))
+    return decided_finding(data, trouble, draft, offer, *_card_causes(data, trouble, offer.clause))
 
 
 def planned_move_parts(data: ClusterData, node: str | None, time_us: int) -> Iterator[Part]:

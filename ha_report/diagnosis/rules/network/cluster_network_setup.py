@@ -14,19 +14,23 @@ from ha_report.cluster.nodes.conflicting_memberships import separated_nodes
 from ha_report.cluster.nodes.firewall import Packet, probe_firewall
 from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
-from ha_report.diagnosis.findings.concerned_facts import state_of_network
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.trouble_context import fault_of_network
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.numerals import whole_number
 from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
+from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
 _DEFAULT_PORT = 5405
 _DEFAULTS = {"mcastport": str(_DEFAULT_PORT), "knet_transport": "udp"}  # the others depend on the version
 
 
-@rule("cluster-network-setup", concerns=state_of_network)
+@rule("cluster-network-setup")
 def cluster_network_setup(data: ClusterData) -> Iterator[Finding]:
     """Say why nodes cannot reach each other: corosync.conf differs, a node lacks its address, or a firewall blocks it.
 
@@ -47,16 +51,16 @@ def cluster_network_setup(data: ClusterData) -> Iterator[Finding]:
 
 
 def _finding(data: ClusterData, node: str | None, title: str, proof: list[Source], remedy: tuple[str, ...]) -> Finding:
-    return Finding(
+    trouble = trouble_of_state(TroubleKind.LINK, node=node, context=fault_of_network(data, None))
+    offer = state_cause(title, LIKELY)
+    draft = Finding(
         severity="warning",
-        confidence=LIKELY,
-        title=title,
         parts=(Part(Aspect.MEANING, Phrase("This keeps corosync traffic from reaching the other nodes.")),),
-        node=node,
         evidence=quotes(data, proof),
         remedy=remedy,
         verify=(Phrase("Check on each node that all links are connected:"), LINKS),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _settings(facts: StackFacts) -> dict[str, tuple[str, Source]]:

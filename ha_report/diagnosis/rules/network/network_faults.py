@@ -19,16 +19,16 @@ from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_st
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
 from ha_report.diagnosis.causes.node_causes import WHY_FROZEN, suspect_of_loss, token_timeout_parts
-from ha_report.diagnosis.findings.concerned_facts import state_of_network
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, state_headline
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause, with_decision
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, state_headline
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.reason_chain.origins import why_no_device_vote
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.network.cluster_links import ethmonitor_findings, link_findings, planned_move_parts
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.episodes import episodes
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.network_episodes import (
     fact_of_partition,
     links_of_node,
@@ -45,13 +45,14 @@ from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import trouble_of_split
-from ha_report.troubles.model import TroubleKind
+from ha_report.troubles.from_lost_nodes import trouble_of_episode, trouble_of_split
+from ha_report.troubles.from_states import as_state, trouble_of_state
+from ha_report.troubles.model import Trouble, TroubleKind
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start
 
 
-@rule("network-link-lost", topic=Topic.NETWORK, repeats=True, concerns=state_of_network)
+@rule("network-link-lost", topic=Topic.NETWORK, repeats=True)
 def network_link_lost(data: ClusterData) -> Iterator[Finding]:
     """Say that a node was cut off, lost a link or its ping target, or was frozen for some time.
 
@@ -88,47 +89,47 @@ def _partition_finding(data: ClusterData, partition: Partition) -> Finding:
         *(stall.sources[0] for stall in stalls[:1]),
         *reports,
     ]
-    frozen = (loss.fact.id for loss in losses if len(stalls) == 1 and loss.node == stalls[0].node)
+    facts = ids_of(fact, split, *(loss.fact for loss in losses), still_split)
+    suspects = [stalls[0].node, *partition.cut_off] if len(stalls) == 1 else partition.cut_off
+    of_suspects = (trouble_of_episode(data, loss) for node in suspects for loss in losses if loss.node == node)
+    trouble = as_state(next(of_suspects, None) or trouble_of_split(data, partition), facts=facts)
     draft = Finding(
         node=next(iter(partition.cut_off), None),
         claim=Claim(
             nodes=nodes,
             includes_quorum=not set(nodes).isdisjoint(partition.without_quorum),
-            facts=ids_of(fact, split, *(loss.fact for loss in losses), still_split),
             stated=ids_of(*stalls),
-            trouble_id=next(frozen, None),
         ),
         time=utc(partition.begin_us),
         evidence=quotes(data, [*sources, property_source(data, "no-quorum-policy")]),
         verify=(Phrase("Check that all links are connected and all nodes are members:"), LINKS, QUORUM),
         references=("corosync.conf(5): interface, link_mode, token",),
     )
-    finding = decided_finding(data, TroubleKind.SPLIT, draft, *_partition_causes(data, partition, fact))
+    finding = decided_finding(data, trouble, draft, *_partition_causes(data, trouble, partition, fact))
     return finding._replace(parts=(*finding.parts, *fact_parts(data, links_of_split(data, partition))))
 
 
-def _partition_causes(data: ClusterData, partition: Partition, fact: Fact) -> Iterator[Cause]:
+def _partition_causes(data: ClusterData, trouble: Trouble, partition: Partition, fact: Fact) -> Iterator[Cause]:
     """Offer a frozen host, and then the faults of the network, each with the change just before."""
     stalls, confidence = stalls_of_split(data, partition), CERTAIN if partition.cut_off else LIKELY
     if len(stalls) == 1 and (frozen := stalls[0].node):
         title = headline(fact, describe_start(stalls, None).text)
         steps = tuple(stall_steps(data, frozen, stall_seconds(stalls[0])))
         yield state_cause(title, confidence, WHY_FROZEN)._replace(parts=token_timeout_parts(data, frozen), fix=steps)
-    suspect = suspect_of_loss(data, trouble_of_split(data, partition), _nodes(partition), partition.begin_us)
+    suspect = suspect_of_loss(data, trouble, _nodes(partition), partition.begin_us)
     if suspect is None:
-        yield from _network_causes(data, partition, fact, confidence)
+        yield from _network_causes(data, trouble, partition, fact, confidence)
         return
-    for cause in _network_causes(data, partition, fact, confidence, suspect.clause):
+    for cause in _network_causes(data, trouble, partition, fact, confidence, suspect.clause):
         steps = () if suspect.is_firewall and not cause.evidence else cause.fix
         yield cause._replace(parts=suspect.parts, fix=(*suspect.steps, *steps))
 
 
 def _network_causes(
-    data: ClusterData, partition: Partition, fact: Fact, confidence: Confidence, occasion: str = ""
+    data: ClusterData, trouble: Trouble, partition: Partition, fact: Fact, confidence: Confidence, occasion: str = ""
 ) -> Iterator[Cause]:
-    trouble = trouble_of_split(data, partition)
     for node in partition.cut_off or _nodes(partition):
-        if card := card_fault(data, trouble, node, fact.time_us) or card_fault(data, trouble, node):
+        if card := card_fault(data, trouble, node, fact.time_us) or card_fault(data, trouble, node, partition.begin_us):
             why = card.fault if node == fact.node else Phrase("on {node}, {fault}", node=node, fault=card.fault)
             offer = state_cause(headline(fact, why) + occasion, confidence)
             yield offer._replace(node=node, evidence=card.lines, fix=card.remedy)
@@ -143,8 +144,7 @@ def _network_causes(
     from ha_report.diagnosis.rules.network.split_brain import frozen_host_sentences  # noqa: PLC0415
 
     details = Phrase.joined(frozen_host_sentences(data, partition)) or cause
-    yield state_cause(headline(fact) + occasion, confidence, details)._replace(
-        kind=CauseKind.RULE,  # inferred, so any recorded fault precedes it
+    yield inferred_cause(headline(fact) + occasion, confidence, details)._replace(
         fix=(step, LINKS, networking.INTERFACES, *second_link_advice(data)),
     )
 
@@ -176,21 +176,19 @@ def _zero_ping_status_finding(data: ClusterData, name: str, losses: list[Fact], 
         )
     else:
         cause = Phrase("No node can reach it, so the target itself is most likely down.")
-    finding = Finding(
+    trouble = trouble_of_state(TroubleKind.LINK, node=nodes[0], facts=ids_of(*outages), context=ids_of(*losses))
+    offer = state_cause(state_headline(losses, Phrase("{name} is 0", name=name)), LIKELY, cause)
+    draft = Finding(
         severity="error" if stopped else "warning",
-        confidence=LIKELY,
-        title=state_headline(losses, Phrase("{name} is 0", name=name)),
-        cause=cause,
-        node=nodes[0],
         evidence=status_line_of(data, name, ": 0"),
-        claim=Claim(resources=tuple(stopped), nodes=tuple(nodes), facts=ids_of(*outages), stated=ids_of(*losses)),
+        claim=Claim(resources=tuple(stopped), nodes=tuple(nodes), stated=trouble.context),
         remedy=(
             Phrase("Check the network on {node}: interface, cable, switch, and the ping targets.", node=listed(nodes)),
             networking.INTERFACES,
         ),
         verify=(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(data)),
     )
-    return with_decision(data, TroubleKind.LINK, finding)
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
@@ -199,18 +197,15 @@ def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
     links, outages = links_of_node(data, node, time_us), outages_after_network_loss(data, node, time_us)
     reports = [event for event in links_lost(data, time_us) if node in (event.writer, event.node)]
     names = [fact.resource for fact in outages] + [plan.resource for plan in planned_moves_off(data, node, time_us)]
-    finding = Finding(
+    trouble = trouble_of_state(TroubleKind.LINK, node=node, time_us=loss.time_us, facts=ids_of(loss, *links, *outages))
+    offer = state_cause(headline(loss, Phrase("{name} fell to 0", name=loss.detail)), CERTAIN if reports else LIKELY)
+    draft = Finding(
         severity="error" if names else "warning",
-        confidence=CERTAIN if reports else LIKELY,
         claim=Claim(
             resources=tuple(dict.fromkeys(filter(None, names))),
-            facts=ids_of(loss, *links, *outages),
             over_us=None if any(fact.lasts for fact in outages) else back_us,
         ),
-        title=headline(loss, Phrase("{name} fell to 0", name=loss.detail)),
         parts=(*fact_parts(data, links[:1]), *planned_move_parts(data, node, time_us)),
-        node=node,
-        time=utc(loss.time_us),
         evidence=quotes(data, [*loss.sources, *reports[:2]]),
         remedy=(
             Phrase(
@@ -223,7 +218,7 @@ def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
         verify=(Phrase("Check that the attribute is above 0 on every node:"), watch_attributes(data)),
         references=("ocf:pacemaker:ping; Pacemaker Explained: moving resources due to connectivity changes",),
     )
-    return with_decision(data, TroubleKind.LINK, finding)
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _pause_findings(data: ClusterData) -> Iterator[Finding]:
@@ -234,20 +229,22 @@ def _pause_findings(data: ClusterData) -> Iterator[Finding]:
     for node, stalls in grouped(unreported, lambda stall: stall.node).items():
         longest = max(stalls, key=stall_seconds)
         repeats = Phrase(", the longest of {count} pauses", count=f"{len(stalls):,}") if len(stalls) > 1 else ""
-        finding = Finding(
-            severity="warning",
-            confidence=CAUSE_UNKNOWN,
-            title=headline(longest) + repeats,
-            claim=Claim(stated=ids_of(*stalls)),
-            cause=WHY_FROZEN,
+        trouble = trouble_of_state(
+            TroubleKind.HUNG_NODE,
             node=node,
-            time=utc(stalls[0].end.time_us if stalls[0].end else None),
+            time_us=stalls[0].end.time_us if stalls[0].end else None,
+            context=ids_of(*stalls),
+        )
+        offer = state_cause(headline(longest) + repeats, CAUSE_UNKNOWN, WHY_FROZEN)
+        draft = Finding(
+            severity="warning",
+            claim=Claim(stated=trouble.context),
             evidence=quotes(data, [stall.sources[0] for stall in (longest, *stalls[:3])]),
             parts=token_timeout_parts(data, node),
             remedy=tuple(stall_steps(data, node or Phrase("the node"), stall_seconds(longest))),
             references=("corosync.conf(5): token",),
         )
-        yield with_decision(data, TroubleKind.HUNG_NODE, finding)
+        yield decided_finding(data, trouble, draft, offer)
 
 
 @rule("quorum-device-silent")
@@ -270,28 +267,25 @@ def quorum_device_silent(data: ClusterData) -> Iterator[Finding]:
             title = Phrase("The quorum device gives no vote")
         else:
             title = Phrase("The quorum device gives no vote: if one more node is lost, the others can lose quorum")
-        finding = Finding(
+        trouble = trouble_of_state(TroubleKind.LINK)
+        offer = inferred_cause(title, CAUSE_UNKNOWN, votes if facts.expected_votes and facts.total_votes else "")
+        draft = Finding(
             severity="warning",
-            confidence=CAUSE_UNKNOWN,
-            title=title,
-            cause=votes if facts.expected_votes and facts.total_votes else "",
             evidence=quotes(data, [facts.sources["device_votes"], facts.sources.get("total_votes")]),
-            remedy=(
-                Phrase("Check on each node whether the device is connected, and if not, why:"),
-                cluster_daemons.QDEVICE_STATUS,
-            ),
             verify=(Phrase("The Qdevice row must show a vote:"), QUORUM),
             claim=Claim(lacks_redundancy=bool(facts.quorate)),
         )
-        recorded = list(_device_causes(data, finding))
-        if not recorded:
-            finding = finding._replace(parts=(Part(Aspect.OPEN, reasons),))
-        yield with_decision(data, TroubleKind.LINK, finding, *recorded)
+        steps = (
+            Phrase("Check on each node whether the device is connected, and if not, why:"),
+            cluster_daemons.QDEVICE_STATUS,
+        )
+        offer = offer._replace(parts=(Part(Aspect.OPEN, reasons),), fix=steps)
+        yield decided_finding(data, trouble, draft, offer, *_device_causes(data, offer))
 
 
-def _device_causes(data: ClusterData, silence: Finding) -> Iterator[Cause]:
+def _device_causes(data: ClusterData, silence: Cause) -> Iterator[Cause]:
     """Offer the reason that the files show for the missing vote."""
     reason = next(why_no_device_vote(data), None)
     if reason and reason.file and reason.line:
         part = Part(Aspect.CAUSE, reason.text + ".", quotes(data, [Source(reason.file, reason.line)]))
-        yield state_cause(silence.title, CAUSE_UNKNOWN, silence.cause)._replace(parts=(part,), fix=reason.steps)
+        yield silence._replace(kind=CauseKind.STATE, parts=(part,), fix=reason.steps)

@@ -44,14 +44,16 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
+from ha_report.diagnosis.causes.cause import Cause
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
-from ha_report.diagnosis.findings.concerned_facts import state_of_network
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, with_reason
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, with_reason
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.state_clauses import split_clause
+from ha_report.diagnosis.findings.trouble_context import fault_of_network
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.facts.all_facts import facts_of, facts_of_resource
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.network_episodes import fact_of_partition, links_of_split
 from ha_report.facts.of_cluster import reunion_us
 from ha_report.facts.of_stalls import stalls_of_split
@@ -61,6 +63,8 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_lost_nodes import trouble_of_split
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import abbreviated_list, listed
 from ha_report.wording.statements import describe_start
@@ -72,7 +76,7 @@ _NETWORK_OR_KEYS = Phrase(
 )
 
 
-@rule("split-brain", topic=Topic.SPLIT, repeats=True, concerns=state_of_network)
+@rule("split-brain", topic=Topic.SPLIT, repeats=True)
 def split_brain(data: ClusterData) -> Iterator[Finding]:
     """Say that parts of the cluster ran separately, each with its own DC, and which resources ran on both, and for how long."""
     for partition in partitions(data):
@@ -124,15 +128,12 @@ def _split_brain_finding(data: ClusterData, partition: Partition) -> Finding:
         headline=_split_title(split, names),
         details=Phrase.joined(_split_cause(data, partition)),
     )
+    trouble = trouble_of_split(data, partition)
     draft = Finding(
         severity="warning" if not is_still_split and is_stopped_on_all_nodes(data) else "error",
         parts=tuple(fact_parts(data, links_of_split(data, partition))),
         resource=names[0] if names else None,
-        claim=Claim(
-            resources=tuple(names),
-            includes_quorum=was_quorum_ignored(data, partition.begin_us),
-            facts=ids_of(split),
-        ),
+        claim=Claim(resources=tuple(names), includes_quorum=was_quorum_ignored(data, partition.begin_us)),
         time=utc(partition.begin_us),
         evidence=quotes(data, _split_sources(data, partition)),
         remedy=tuple(remedy),
@@ -142,7 +143,7 @@ def _split_brain_finding(data: ClusterData, partition: Partition) -> Finding:
         ),
         references=("Clusters from Scratch: fencing; corosync votequorum(5): two_node",),
     )
-    return decided_finding(data, TroubleKind.SPLIT, draft, offer)
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _split_cause(data: ClusterData, partition: Partition) -> Iterator[str]:
@@ -223,54 +224,47 @@ def separate_clusters_finding(data: ClusterData, separated: SeparatedNodes) -> F
     """Return the finding that the nodes run as separate clusters, with the reason if it is known."""
     stopped = stopped_everywhere(data) if lacks_quorum_by_split(data) else []
     down = [name for name in stopped if is_user_service(data, name) and is_down_now(data, name)]
-    title = with_reason(split_clause(data, separated.nodes), _separation_clause(separated))
     states = [
         *facts_of(data, FactKind.NO_QUORUM),
         *(fact for name in down for fact in facts_of_resource(data, name, FactKind.DOWN)),
     ]
     has_cause = separated.refused or separated.loopbacks
-    if not separated.mutual:
-        confidence = LIKELY
-    elif has_cause:
-        confidence = CERTAIN
-    else:
-        confidence = CAUSE_UNKNOWN
     time_us = separated.refused[0].time_us if separated.refused else separated.time_us
-    offer = state_cause(
-        confidence=confidence, headline=title, details=Phrase.joined(_separation_sentences(data, separated))
+    trouble = trouble_of_state(
+        TroubleKind.SPLIT,
+        node=separated.nodes[1],
+        time_us=time_us,
+        facts=ids_of(*(fact for fact in states if fact.lasts)),
+        context=fault_of_network(data, time_us),
     )
     draft = Finding(
-        claim=Claim(
-            resources=tuple(down),
-            nodes=tuple(separated.nodes),
-            includes_quorum=bool(down),
-            facts=ids_of(*(fact for fact in states if fact.lasts)),
-        ),
+        claim=Claim(resources=tuple(down), nodes=tuple(separated.nodes), includes_quorum=bool(down)),
         parts=(
             Part(Aspect.OPEN, "" if has_cause else _NETWORK_OR_KEYS),
             Part(Aspect.MEANING, _duplicate_resources_sentence(data, separated)),
         ),
-        node=separated.nodes[1],
-        time=utc(time_us),
         evidence=(*separated.lines, *quotes(data, [*separated.refused, *_first_key_errors(data, separated)])),
         remedy=tuple(_steps_to_end_separation(data, separated)),
         verify=(Phrase("Check that each node sees all the others:"), watch(data), LINKS),
         references=("corosync.conf(5): crypto_cipher, crypto_hash, keyfile",),
     )
-    return decided_finding(data, TroubleKind.SPLIT, draft, offer)
+    return decided_finding(data, trouble, draft, *_separation_causes(data, separated))
 
 
-def _separation_clause(separated: SeparatedNodes) -> Phrase:
+def _separation_causes(data: ClusterData, separated: SeparatedNodes) -> Iterator[Cause]:
+    """Offer a loopback address, refused packets, and the bare fact that the nodes are apart."""
+    state, details = split_clause(data, separated.nodes), Phrase.joined(_separation_sentences(data, separated))
+    confidence = CERTAIN if separated.mutual else LIKELY
     for line in separated.loopbacks[:1]:
         node = line.writer or Phrase("a node")
-        return Phrase(
-            "corosync on {node} uses the loopback address {address}", node=node, address=str(address_in(line))
-        )
+        why = Phrase("corosync on {node} uses the loopback address {address}", node=node, address=str(address_in(line)))
+        yield state_cause(with_reason(state, why), confidence, details)
     if separated.refused:
-        return Phrase("each refuses the other's packets")
+        yield state_cause(with_reason(state, Phrase("each refuses the other's packets")), confidence, details)
     if separated.mutual:
-        return Phrase("each considers the other offline")
-    return Phrase("they cannot see each other")
+        yield inferred_cause(with_reason(state, Phrase("each considers the other offline")), CAUSE_UNKNOWN, details)
+    else:
+        yield inferred_cause(with_reason(state, Phrase("they cannot see each other")), LIKELY, details)
 
 
 def _first_key_errors(data: ClusterData, separated: SeparatedNodes) -> list[Event]:

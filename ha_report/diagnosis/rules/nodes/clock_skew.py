@@ -12,11 +12,14 @@ from ha_report.cluster.model.timed_event import WriterEvent
 from ha_report.cluster.nodes.membership_changes import joined_between
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
 from ha_report.diagnosis.advice import system
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Finding, Part
-from ha_report.times import SECOND, utc
+from ha_report.times import SECOND
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.wording.phrases import duration_text, plural
 
 _TWO_NODES = 2
@@ -45,17 +48,19 @@ def _clock_finding(data: ClusterData, node: CollectedNode, difference_s: float) 
         " failure-timeout do not work as configured.",
         node=node.name,
     )
-    return Finding(
-        severity="error" if abs(difference_s) >= CLOCKS_FAR_APART_S else "warning",
-        confidence=CERTAIN,
-        title=Phrase(
+    trouble = trouble_of_state(node=node.name)
+    offer = state_cause(
+        Phrase(
             "The clock on {node} is {duration} {direction} the clocks of the other nodes",
             node=node.name,
             duration=duration_text(abs(difference_s)),
             direction=Phrase("ahead of") if difference_s > 0 else Phrase("behind"),
         ),
+        CERTAIN,
+    )
+    draft = Finding(
+        severity="error" if abs(difference_s) >= CLOCKS_FAR_APART_S else "warning",
         parts=(Part(Aspect.MEANING, impact),),
-        node=node.name,
         evidence=quotes(data, [node.source]),
         remedy=(
             Phrase(
@@ -66,6 +71,7 @@ def _clock_finding(data: ClusterData, node: CollectedNode, difference_s: float) 
         ),
         verify=(Phrase("All nodes must show the same time:"), system.CLOCK),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _logged_skew_findings(data: ClusterData) -> Iterator[Finding]:
@@ -86,23 +92,24 @@ def _logged_skew_findings(data: ClusterData) -> Iterator[Finding]:
         )  # if both directions lag, the nodes are just slow
         if len(offsets) >= _MIN_SAMPLES and (median < -CLOCK_SKEW or is_ahead):
             clocks = {"node": node, "dc": dc, "length": duration_text(round(abs(median) / SECOND))}
-            yield Finding(
-                severity="warning",
-                confidence=LIKELY,
-                title=Phrase(
+            trouble = trouble_of_state(node=node, time_us=lines[dc, node][0].time_us)
+            offer = state_cause(
+                Phrase(
                     "The clock on {node} is {length} {direction} the one on {dc}",
                     direction=Phrase("behind") if median < 0 else Phrase("ahead of"),
                     **clocks,
                 ),
-                cause=Phrase(
+                LIKELY,
+                Phrase(
                     "{dc} requested {operations} on {node}, and their times in the two logs differ by that much.",
                     operations=plural(len(offsets), "operation"),
                     dc=dc,
                     node=node,
                 ),
+            )
+            draft = Finding(
+                severity="warning",
                 parts=(Part(Aspect.MEANING, Phrase("Log lines of the two nodes are therefore in the wrong order.")),),
-                node=node,
-                time=utc(lines[dc, node][0].time_us),
                 evidence=quotes(data, lines[dc, node]),
                 remedy=(
                     Phrase(
@@ -113,6 +120,7 @@ def _logged_skew_findings(data: ClusterData) -> Iterator[Finding]:
                 ),
                 verify=(Phrase("All nodes must show the same time:"), system.CLOCK),
             )
+            yield decided_finding(data, trouble, draft, offer)
 
 
 def _request_pairs(data: ClusterData) -> Iterator[tuple[WriterEvent, WriterEvent]]:

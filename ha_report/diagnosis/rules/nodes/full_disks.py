@@ -9,10 +9,13 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import FileSystem
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Aspect, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 
 _FULL_PERCENT = 100
 _OUT_OF_SPACE = "No space left on device"
@@ -45,13 +48,15 @@ def _disk_finding(data: ClusterData, node: str | None, disk: FileSystem) -> Find
         "Pacemaker keeps its configuration and its logs in /var. After a failed write it no longer saves"
         " configuration changes on that node, and they are lost when all nodes restart."
     )
-    return Finding(
-        confidence=CERTAIN,
-        title=Phrase(
+    trouble = trouble_of_state(node=node)
+    offer = state_cause(
+        Phrase(
             "The file system {mount} {state} on {node}", mount=disk.mount, state=state, node=node or Phrase("a node")
         ),
+        CERTAIN,
+    )
+    draft = Finding(
         parts=(Part(Aspect.MEANING, impact),),
-        node=node,
         evidence=quotes(data, [disk.source]),
         remedy=(
             Phrase("Check what is using the space. Never delete anything below /var/lib/pacemaker/cib:"),
@@ -62,3 +67,4 @@ def _disk_finding(data: ClusterData, node: str | None, disk: FileSystem) -> Find
         ),
         verify=(Phrase("It must show less than 100 %:"), system.FREE_SPACE, watch(data)),
     )
+    return decided_finding(data, trouble, draft, offer)

@@ -15,15 +15,16 @@ from ha_report.cluster.operations.folded_failures import result_lines
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
-from ha_report.diagnosis.findings.concerned_facts import state_of_nodes
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import merge_evidence
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause, with_decision
+from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.trouble_context import fault_of_node
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.adjacent import kernel_trace
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
-from ha_report.facts.of_failures import failed_facts
+from ha_report.facts.of_failures import failure_ids
 from ha_report.facts.of_stalls import Hang, hangs
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_node_up, is_only_usable_node
@@ -31,6 +32,8 @@ from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import trouble_of_failure
+from ha_report.troubles.from_states import as_state, trouble_of_state
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
@@ -74,13 +77,14 @@ def _hung_node_finding(data: ClusterData, hang: Hang, group: list[Failure]) -> F
     frame = _blocking_frame(data, signs)
     first_by_kind = {event.kind: event for event in reversed(signs)}
     frame_lines = (frame.line,) if frame else ()
-    finding = Finding(
-        claim=Claim(
-            resources=tuple(names), facts=ids_of(hang.fact, *(failed_facts(data)[failure] for failure in group))
-        ),
-        confidence=CERTAIN,
-        title=headline(hang.fact, Phrase("{resources} timed out there together", resources=listed(names, _MAX_NAMED))),
-        cause=Phrase.joined(_cause_sentences(signs, frame)),
+    trouble = as_state(trouble_of_failure(data, group[0]), facts=(hang.fact.id, *failure_ids(data, group)))
+    offer = state_cause(
+        headline(hang.fact, Phrase("{resources} timed out there together", resources=listed(names, _MAX_NAMED))),
+        CERTAIN,
+        Phrase.joined(_cause_sentences(signs, frame)),
+    )
+    draft = Finding(
+        claim=Claim(resources=tuple(names)),
         parts=(Part(Aspect.RULED_OUT, Phrase("The resources themselves are not the cause.")),),
         node=node,
         time=utc(group[0].time_us),
@@ -93,7 +97,7 @@ def _hung_node_finding(data: ClusterData, hang: Hang, group: list[Failure]) -> F
         remedy=tuple(_remedy(data, node, signs, frame)),
         verify=(Phrase("The node must be online, and all resources must be running:"), watch(data)),
     )
-    return with_decision(data, TroubleKind.HUNG_NODE, finding)
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _remedy(data: ClusterData, node: str, signs: list[Event], frame: KernelStackFrame | None) -> Iterator[str]:
@@ -149,7 +153,7 @@ def _first_module_frame(lines: Iterable[Evidence]) -> KernelStackFrame | None:
     return next((KernelStackFrame(match["function"], match["module"], line) for line, match in matches if match), None)
 
 
-@rule("kernel-bug", concerns=state_of_nodes)
+@rule("kernel-bug")
 def kernel_bug(data: ClusterData) -> Iterator[Finding]:
     """Say that the kernel of a node hit a bug, and in which module and process.
 
@@ -191,10 +195,14 @@ def _kernel_bug_finding(data: ClusterData, event: Event) -> Finding:
     if processes:
         title += Phrase(", in the process {process}", process=processes[0][1])
     frame_lines = (frame.line,) if frame else ()
+    trouble = trouble_of_state(
+        TroubleKind.HUNG_NODE,
+        node=event.writer,
+        time_us=event.time_us,
+        context=fault_of_node(data, event.writer, event.time_us),
+    )
     draft = Finding(
         parts=(*fact_parts(data, fenced), Part(Aspect.MEANING, impact)),
-        node=event.writer,
-        time=utc(event.time_us),
         evidence=merge_evidence(quotes(data, [event]), frame_lines, (line for line, _ in processes)),
         remedy=(
             *_steps_to_restart(data, event),
@@ -206,7 +214,7 @@ def _kernel_bug_finding(data: ClusterData, event: Event) -> Finding:
             system.RUNNING_KERNEL.on(event.writer),
         ),
     )
-    return decided_finding(data, TroubleKind.HUNG_NODE, draft, state_cause(title, CERTAIN, Phrase.joined(cause)))
+    return decided_finding(data, trouble, draft, state_cause(title, CERTAIN, Phrase.joined(cause)))
 
 
 def _steps_to_restart(data: ClusterData, bug: Event) -> Iterator[str]:

@@ -6,20 +6,22 @@ from datetime import datetime
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import logged_during, quotes
-from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.membership_changes import name_if_known
 from ha_report.cluster.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking
-from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
+from ha_report.diagnosis.findings.fact_sentences import headline
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.facts.episodes import Episode, episodes, quorum_lost_in
-from ha_report.facts.model import Fact
+from ha_report.facts.model import Fact, ids_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Claim, DaemonReports, Finding
+from ha_report.results.finding import Claim, Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import trouble_of_reports
 from ha_report.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.troubles.from_states import as_state
 from ha_report.troubles.model import TimeRange, TroubleKind
 from ha_report.wording.phrases import listed
 
@@ -40,10 +42,8 @@ def isolated_node_findings(data: ClusterData) -> Iterator[tuple[Finding, list[Ep
             yield _cut_off_finding(data, node, lost, quorum), lost
 
 
-def _likely_cause(data: ClusterData, node: str, period: TimeRange | None, faults: list[Event]) -> Phrase:
+def _likely_cause(data: ClusterData, node: str, period: TimeRange | None) -> Phrase:
     """Return the likeliest cause: a fault of a node's own network explains more than many crashes."""
-    if faults:
-        return Phrase("its network interface {name} failed", name=faults[0].reason)
     reports = logged_during(data, node, period, "quorum", "membership")
     counts = [match[1] or match[2] for event in reports if (match := _MEMBERS.search(event.text))]
     if not counts or counts[-1] == "1":
@@ -56,17 +56,18 @@ def _cut_off_finding(data: ClusterData, node: str, lost: list[Episode], quorum: 
     changes = logged_during(data, node, period, "nic-link")
     faults = [event for event in changes if event.value_text.lower() not in ("up", "gained")]
     reports = [episode.departure.reports[0] for episode in lost[:2]]
-    offer = state_cause(
-        confidence=CERTAIN if faults else LIKELY,
-        headline=headline(quorum, _likely_cause(data, node, period, faults)),
-        details=Phrase(
-            "It lost contact with {others} at once. They may be healthy and see each other.",
-            others=listed(episode.node for episode in lost),
-        ),
+    details = Phrase(
+        "It lost contact with {others} at once. They may be healthy and see each other.",
+        others=listed(episode.node for episode in lost),
     )
+    offers = [inferred_cause(headline(quorum, _likely_cause(data, node, period)), LIKELY, details)]
+    if faults:
+        why = Phrase("its network interface {name} failed", name=faults[0].reason)
+        offers.append(state_cause(headline(quorum, why), CERTAIN, details))
+    trouble = as_state(trouble_of_reports(data, TroubleKind.DAEMON, reports[:1], {}), facts=ids_of(quorum))
     draft = Finding(
         node=name_if_known(node),
-        claim=Claim(includes_quorum=True, facts=ids_of(quorum), trouble_id=DaemonReports((reports[0],))),
+        claim=Claim(includes_quorum=True),
         time=utc(first.time_us),
         evidence=quotes(data, [*faults[:1], *first.proof[:2], *reports, *quorum.sources[:1]]),
         remedy=(
@@ -76,4 +77,4 @@ def _cut_off_finding(data: ClusterData, node: str, lost: list[Episode], quorum: 
         ),
         verify=(Phrase("Check that each node sees all the others:"), QUORUM),
     )
-    return decided_finding(data, TroubleKind.SPLIT, draft, offer)
+    return decided_finding(data, trouble, draft, *offers)

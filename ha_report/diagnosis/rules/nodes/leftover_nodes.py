@@ -11,11 +11,14 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.nodes.leftover_nodes import LeftoverNode, leftover_nodes
 from ha_report.diagnosis.advice import cluster_daemons, remove_node_entry, watch
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 
 
 @rule("node-listed-twice")
@@ -32,22 +35,25 @@ def node_listed_twice(data: ClusterData) -> Iterator[Finding]:
         else:
             title = Phrase("{name} is listed twice: it is a member, and an old entry is left over", name=node.name)
         may_be_fenced = "unclean" in node.state.lower() and not fencing_is_off(data)
-        yield Finding(
-            severity="warning",
-            confidence=LIKELY,
-            title=title,
-            cause=Phrase(
+        trouble = trouble_of_state(node=node.name)
+        offer = state_cause(
+            title,
+            LIKELY,
+            Phrase(
                 "The node got a new id, most likely when nodeid was set or changed in corosync.conf. Without nodeid,"
                 " corosync derives the id from the node's address. Nothing is wrong with {name} itself.",
                 name=node.name,
             ),
+        )
+        draft = Finding(
+            severity="warning",
             parts=(Part(Aspect.MEANING, risk),) if may_be_fenced else (),
-            node=node.name,
             evidence=node.lines,
             remedy=tuple(_remedy(data, node)),
             verify=(Phrase("{name} must be listed once:", name=node.name), watch(data)),
             references=("corosync.conf(5): nodeid",),
         )
+        yield decided_finding(data, trouble, draft, offer)
 
 
 @rule("node-left-over", topic=Topic.RISK, depth=Depth.ADVICE)

@@ -5,6 +5,7 @@ heartbeat.c of Heartbeat.
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import partial
 
 from ha_report.cluster.changes.earlier_settings import was_fencing_off
@@ -26,11 +27,11 @@ from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin,
 from ha_report.diagnosis.advice.logs_and_checks import recorder_steps
 from ha_report.diagnosis.causes.cause import WHO_STOPPED_IT, Cause, CauseKind
 from ha_report.diagnosis.causes.node_causes import suspect_of_loss
-from ha_report.diagnosis.findings.concerned_facts import state_of_network
-from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.fact_sentences import headline
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.trouble_context import fault_of_network
 from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_node_findings
@@ -44,7 +45,8 @@ from ha_report.facts.episodes import (
     is_fenced_for_failure,
     quorum_lost_in,
 )
-from ha_report.facts.model import Fact
+from ha_report.facts.model import Fact, ids_of
+from ha_report.facts.of_failures import failure_ids
 from ha_report.facts.of_fencing import request_facts
 from ha_report.history.absences import Onset
 from ha_report.history.last_state import is_node_up
@@ -54,9 +56,8 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_reports
 from ha_report.troubles.from_lost_nodes import trouble_of_episode
-from ha_report.troubles.model import TroubleKind
+from ha_report.troubles.from_states import as_state
 from ha_report.wording.fencing_reasons import REQUESTED, reason_for_fencing
 from ha_report.wording.statements import describe_start
 
@@ -65,7 +66,7 @@ _BY_STONITH_ADMIN = Phrase(
 )
 
 
-@rule("node-lost", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True, concerns=state_of_network)
+@rule("node-lost", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True)
 def node_lost(data: ClusterData) -> Iterator[Finding]:
     """Say that a node was lost without a shutdown: it crashed, froze, lost power or its network.
 
@@ -117,11 +118,13 @@ def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
     frame = FindingFrame(partial(loss_headline, episode.fact), first_steps, last_steps)
     is_machine_fault = episode.onset in (Onset.PANIC, Onset.WATCHDOG) or episode.stall
     trouble = trouble_of_episode(data, episode)
+    if not trouble.facts:  # the node is known only by its number
+        trouble = replace(trouble, context=fault_of_network(data, noticed_us))
     suspect = None if is_machine_fault else suspect_of_loss(data, trouble, [node], noticed_us)
     if suspect:
         frame = frame._replace(occasion=suspect.clause)
     offer = _offer(data, episode, has_suspect=suspect is not None)
-    finding = investigate_draft(data, offer, draft, trouble, frame)
+    finding = decided_finding(data, trouble, draft, offer, frame=frame)
     if suspect:
         finding = finding._replace(parts=(*finding.parts, *suspect.parts), remedy=(*suspect.steps, *finding.remedy))
     return finding if _is_unclean(episode) else finding._replace(confidence=LIKELY)
@@ -169,6 +172,7 @@ def _draft(data: ClusterData, episode: Episode) -> Finding:
             over_us=_superseded_us(data, episode),
             includes_quorum=quorum is not None,
             facts=ids_of(episode.fact, quorum),
+            failures=failure_ids(data, remote),
             stated=ids_of(episode.stall, episode.reporter_stall),
         ),
     )
@@ -310,9 +314,7 @@ def _fenced_finding(data: ClusterData, episode: Episode) -> Finding:
         time=utc(departure.time_us),
         evidence=quotes(data, [*departure.proof[:2], departure.reports[0], *fact.sources, decision]),
         remedy=(step, *rejoin(data, episode.node, departure.time_us)),
-        claim=Claim(
-            depth=Depth.CAUSE if reason or is_from_stonith_admin else Depth.FAILURE, facts=ids_of(fact, episode.fact)
-        ),
+        claim=Claim(depth=Depth.CAUSE if reason or is_from_stonith_admin else Depth.FAILURE),
     )
-    trouble = trouble_of_reports(data, TroubleKind.LOST_NODE, [line or departure.reports[0]], {"node": episode.node})
-    return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, fact)))
+    trouble = as_state(trouble_of_episode(data, episode), facts=ids_of(fact, episode.fact))
+    return decided_finding(data, trouble, draft, offer)

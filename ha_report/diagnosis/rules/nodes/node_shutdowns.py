@@ -9,17 +9,23 @@ from ha_report.cluster.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.diagnosis.advice import journal, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
-from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
+from ha_report.diagnosis.findings.fact_sentences import headline
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.shutdown_sentences import with_requester_named
 from ha_report.facts.episodes import Episode, episodes
+from ha_report.facts.model import ids_of
 from ha_report.facts.of_daemons import death_facts
 from ha_report.history.absences import Onset
-from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Claim, Finding
+from ha_report.knowledge.confidence import CERTAIN
+from ha_report.results.finding import Finding
 from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import trouble_of_reports
 from ha_report.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.troubles.from_states import as_state
+from ha_report.troubles.model import TroubleKind
 
 
 @rule("node-shutdown", until_node_returns=True, repeats=True)
@@ -41,19 +47,20 @@ def node_shutdown(data: ClusterData) -> Iterator[Finding]:
 
 def _corosync_stopped_first_finding(data: ClusterData, stop: Event, losses: list[Event]) -> Finding:
     fact = death_facts(data)[stop]
-    return Finding(
-        confidence=CERTAIN,
-        title=headline(fact),
-        claim=Claim(facts=ids_of(fact)),
-        cause=Phrase("Pacemaker cannot run without corosync, and exits without stopping its resources."),
-        node=stop.writer,
-        time=utc(stop.time_us),
+    trouble = as_state(trouble_of_reports(data, TroubleKind.DAEMON, [stop], {}), facts=ids_of(fact))
+    offer = state_cause(
+        headline(fact),
+        CERTAIN,
+        Phrase("Pacemaker cannot run without corosync, and exits without stopping its resources."),
+    )
+    draft = Finding(
         evidence=quotes(data, [stop, *losses[:4]]),
         remedy=(
             Phrase("Always stop Pacemaker before corosync. Find out who or what stopped corosync:"),
             journal(data, stop.time_us).on(stop.writer),
         ),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _shutdown_finding(data: ClusterData, episode: Episode) -> Finding:
@@ -64,13 +71,11 @@ def _shutdown_finding(data: ClusterData, episode: Episode) -> Finding:
         fact = fact._replace(how=Onset.REQUEST.value)
     draft = Finding(
         severity="notice",
-        confidence=CERTAIN if trouble.request else LIKELY,
         node=episode.node,
         time=utc(departure.proof[0].time_us),
         evidence=quotes(data, [*sources, *departure.proof[:4], departure.reports[0]]),
         remedy=_steps_to_rejoin(data, episode),
         verify=(watch(data),),
-        claim=Claim(facts=ids_of(episode.fact)),
     )
     return with_requester_named(data, draft, trouble, fact)
 

@@ -12,11 +12,12 @@ from ha_report.cluster.nodes.fencing import fencings
 from ha_report.cluster.nodes.membership_changes import other_names
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
-from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, headline, ids_of
-from ha_report.diagnosis.findings.from_records import decided_finding, state_cause
+from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, headline
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.state_clauses import offline_clause
 from ha_report.facts.episodes import lasting_absence
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.history.absences import Onset
 from ha_report.history.last_state import is_node_up
 from ha_report.history.remaining_effects import outside_cluster
@@ -29,8 +30,8 @@ from ha_report.logs.lines.status_lines import (
     unclean_nodes,
 )
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
@@ -75,14 +76,14 @@ def _pending_finding(data: ClusterData, node: NodeState) -> Finding:
         "This is normal for a few seconds after startup. If it persists, Pacemaker is not running there, it knows the"
         " node by another name, or its large packets do not get through."
     )
-    return Finding(
+    trouble = trouble_of_state(TroubleKind.LOST_NODE, node=node.name)
+    offer = state_cause(
+        Phrase("{name} is pending: corosync runs there, but Pacemaker has not joined the cluster", name=node.name),
+        CAUSE_UNKNOWN,
+    )
+    draft = Finding(
         severity="warning",
-        confidence=CAUSE_UNKNOWN,
-        title=Phrase(
-            "{name} is pending: corosync runs there, but Pacemaker has not joined the cluster", name=node.name
-        ),
         parts=(Part(Aspect.OPEN, reasons),),
-        node=node.name,
         evidence=status_line_of(data, node.name, "pending"),
         remedy=(
             Phrase("On {name}, check whether Pacemaker is running, and what it logs:", name=node.name),
@@ -90,22 +91,23 @@ def _pending_finding(data: ClusterData, node: NodeState) -> Finding:
             cluster_daemons.CLUSTER_LOG,
         ),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _no_cluster_finding(data: ClusterData) -> Finding:
     nodes = [node.name for node in data.nodes]
-    return Finding(
-        confidence=LIKELY,
-        title=Phrase(
-            "No cluster has formed: {nodes} are all UNCLEAN (offline), and there is no DC", nodes=listed(nodes)
-        ),
-        cause=Phrase(
-            "Pacemaker is running on the node that reported this status, but the node has not joined a cluster."
-        ),
+    trouble = trouble_of_state(TroubleKind.LOST_NODE, context=ids_of(*(lasting_absence(data, node) for node in nodes)))
+    offer = state_cause(
+        Phrase("No cluster has formed: {nodes} are all UNCLEAN (offline), and there is no DC", nodes=listed(nodes)),
+        LIKELY,
+        Phrase("Pacemaker is running on the node that reported this status, but the node has not joined a cluster."),
+    )
+    draft = Finding(
         evidence=_offline_status_lines(data, nodes[0]),
-        claim=Claim(nodes=tuple(nodes), stated=ids_of(*(lasting_absence(data, node) for node in nodes))),
+        claim=Claim(nodes=tuple(nodes), stated=trouble.context),
         remedy=(Phrase("Check whether corosync is running on each node and has quorum:"), QUORUM, LINKS),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
@@ -131,36 +133,35 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     else:
         depth, severity = Depth.STATE, "warning"
     loss = Fact(FactKind.ABSENT, Bounds(), None, node=name, how=Onset.LOST.value)  # its lines have no times
+    trouble = trouble_of_state(
+        TroubleKind.LOST_NODE,
+        node=name,
+        time_us=time_us,
+        facts=ids_of(lasting_absence(data, name)) if stopped or lost else (),
+        context=ids_of(lasting_absence(data, name)),
+    )
     draft = Finding(
         severity=severity,
         parts=() if stopped or unclean_leaves else (Part(Aspect.OPEN, unknown),),
-        claim=Claim(
-            depth=depth,
-            facts=ids_of(lasting_absence(data, name)) if stopped or lost else (),
-            stated=ids_of(lasting_absence(data, name)),
-        ),
-        node=name,
-        time=utc(time_us),
+        claim=Claim(depth=depth, stated=trouble.context),
         evidence=quotes(data, [*stopped, *unclean_leaves, *lost]) or _offline_status_lines(data, name),
         remedy=(
             Phrase("Check the state of {name} itself, and collect its logs.", name=name),
             fencing_history(data),
         ),
     )
+    offers = []
     if stopped:
-        title = Phrase("The cluster was stopped on {name}", name=name)
-        offer = state_cause(title, CERTAIN, Phrase("Its own log shows the cluster daemons shutting down."))
-    elif unclean_leaves:
-        offer = state_cause(
-            headline(loss, Phrase("it crashed, froze, or lost power or its network")),
-            CAUSE_UNKNOWN,
-            Phrase("It did not send the leave message that a node sends when it shuts down."),
-        )
-    elif lost:
-        offer = state_cause(headline(loss), LIKELY, basis=Basis.NONE)
-    else:
-        offer = state_cause(offline_clause(data, [name]), POSSIBLE, basis=Basis.NONE)
-    return decided_finding(data, TroubleKind.LOST_NODE, draft, offer)
+        clause = Phrase("The cluster was stopped on {name}", name=name)
+        offers.append(state_cause(clause, CERTAIN, Phrase("Its own log shows the cluster daemons shutting down.")))
+    if unclean_leaves:
+        clause = headline(loss, Phrase("it crashed, froze, or lost power or its network"))
+        details = Phrase("It did not send the leave message that a node sends when it shuts down.")
+        offers.append(state_cause(clause, CAUSE_UNKNOWN, details))
+    if lost:
+        offers.append(state_cause(headline(loss), LIKELY, basis=Basis.NONE))
+    offers.append(inferred_cause(offline_clause(data, [name]), POSSIBLE, basis=Basis.NONE))
+    return decided_finding(data, trouble, draft, *offers)
 
 
 def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> Finding:
@@ -196,15 +197,15 @@ def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> 
         headline=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
         details=cause,
     )
+    trouble = trouble_of_state(
+        TroubleKind.LOST_NODE, node=node.name, time_us=snapshot.time_us, facts=ids_of(lasting_absence(data, node.name))
+    )
     draft = Finding(
         parts=(awaiting_fencing_part(data, node.name),),
-        claim=Claim(facts=ids_of(lasting_absence(data, node.name))),
-        node=node.name,
-        time=utc(snapshot.time_us),
         evidence=_offline_status_lines(data, node.name),
         remedy=tuple(remedy),
     )
-    return decided_finding(data, TroubleKind.LOST_NODE, draft, offer)
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _offline_status_lines(data: ClusterData, name: str) -> tuple[Evidence, ...]:

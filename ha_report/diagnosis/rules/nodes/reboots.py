@@ -11,8 +11,9 @@ from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin, unexplained_reset_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, with_reason
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, with_reason
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import outside_clause
 from ha_report.diagnosis.rule_definition import rule
@@ -26,10 +27,8 @@ from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
 from ha_report.evidence.gather import evidence_on
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.episodes import fact_of_boot, lasting_absence
-from ha_report.facts.model import Fact, FactKind
-from ha_report.facts.of_nodes import absent_facts
+from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.history.absences import absence_at
 from ha_report.history.last_state import cluster_nodes, state_before
 from ha_report.history.model import AWAY_STATES, Membership
 from ha_report.history.reboot_causes import BootEnd, ShutdownKind, ShutdownRequest, boot_ends
@@ -40,7 +39,8 @@ from ha_report.logs.lines.message_form import without_header
 from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, Topic
 from ha_report.times import utc
 from ha_report.translation import Phrase
-from ha_report.troubles.from_lost_nodes import trouble_of_boot
+from ha_report.troubles.from_lost_nodes import absence_or_boot_fact, trouble_of_boot
+from ha_report.troubles.from_states import trouble_of_state
 
 _UNIT_DISABLED = lazy_compile(r"(?:Created symlink|Removed) .*/(?:pacemaker|corosync)\.service\W*(?:/dev/null\W*)?$")
 
@@ -74,18 +74,6 @@ def _was_fenced(data: ClusterData, end: BootEnd) -> bool:
     )
 
 
-def _absence_or_boot_fact(data: ClusterData, end: BootEnd) -> Fact:
-    """Return the absence that began when the machine went down.
-
-    If the node had already left the cluster, return its boot instead.
-    """
-    absence = absence_at(data, end.boot.node, end.boot.time_us)
-    is_first = absence is not None and absence.boots[:1] == (end,)
-    if absence and is_first and absence.onset.value == end.how.value and end.how is not ShutdownKind.UNKNOWN:
-        return absent_facts(data)[absence]
-    return fact_of_boot(data, end.boot)
-
-
 def _title(fact: Fact, why: str) -> Phrase:
     if fact.kind is FactKind.ABSENT:
         return loss_headline(fact, why)
@@ -93,14 +81,12 @@ def _title(fact: Fact, why: str) -> Phrase:
 
 
 def _requested_reboot_finding(data: ClusterData, end: BootEnd) -> Finding:
-    fact = _absence_or_boot_fact(data, end)
+    fact = absence_or_boot_fact(data, end)
     draft = Finding(
         severity="notice",
-        confidence=CERTAIN,
         node=end.boot.node,
         time=utc(end.time_us),
         evidence=quotes(data, end.sources),
-        claim=Claim(facts=ids_of(fact), trouble_id=fact_of_boot(data, end.boot).id),
     )
     return with_requester_named(data, draft, trouble_of_boot(data, end), fact)
 
@@ -108,7 +94,7 @@ def _requested_reboot_finding(data: ClusterData, end: BootEnd) -> Finding:
 def _unplanned_reboot_finding(data: ClusterData, end: BootEnd, severity: str) -> Finding:
     node, fact, has_last_lines = (
         end.boot.node,
-        _absence_or_boot_fact(data, end),
+        absence_or_boot_fact(data, end),
         end.how is not ShutdownKind.UNKNOWN,
     )
     frame = FindingFrame(partial(_title, fact), after=tuple(rejoin(data, node, end.boot.time_us)))
@@ -128,11 +114,9 @@ def _unplanned_reboot_finding(data: ClusterData, end: BootEnd, severity: str) ->
         claim=Claim(
             depth=Depth.FAILURE,
             over_us=rejoined_after_boot(data, node, end.boot.time_us),
-            facts=ids_of(fact),
-            trouble_id=fact_of_boot(data, end.boot).id,
         ),
     )
-    return investigate_draft(data, offer, draft, trouble_of_boot(data, end), frame)
+    return decided_finding(data, trouble_of_boot(data, end), draft, offer, frame=frame)
 
 
 @rule("node-outside", until_node_returns=True)
@@ -178,18 +162,19 @@ def _not_rejoined_finding(data: ClusterData, node: str, outside: NodeOutsideClus
     remedy = list(rejoin(data, node))
     if job:
         remedy += job_steps
-    return Finding(
+    trouble = trouble_of_state(
+        node=node, time_us=boot.time_us if boot else None, context=ids_of(lasting_absence(data, node))
+    )
+    offer = state_cause(with_reason(outside_clause(data, node), why), confidence)
+    draft = Finding(
         severity="error" if outside.disabled and down_resources(data) else "warning",
-        confidence=confidence,
-        title=with_reason(outside_clause(data, node), why),
         parts=tuple(parts),
-        node=node,
-        time=utc(boot.time_us if boot else None),
         evidence=quotes(data, [*(unit.source for unit in outside.disabled), boot.source if boot else None]),
         remedy=tuple(remedy),
         verify=(watch(data),),
-        claim=Claim(depth=Depth.CAUSE if outside.disabled else Depth.STATE, stated=ids_of(lasting_absence(data, node))),
+        claim=Claim(depth=Depth.CAUSE if outside.disabled else Depth.STATE, stated=trouble.context),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _boot_context_parts(data: ClusterData, boot: Boot, request: ShutdownRequest | None) -> Iterator[Part]:

@@ -7,30 +7,34 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.fact_sentences import headline
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.facts.model import Fact
 from ha_report.history.absences import Onset
 from ha_report.history.reboot_causes import BootEnd, ShutdownKind
 from ha_report.history.remaining_effects import NodeOutsideCluster, outside_cluster
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.troubles.from_lost_nodes import NodeTrouble
+from ha_report.troubles.from_states import as_state
 from ha_report.wording.phrases import listed
 
 
 def with_requester_named(data: ClusterData, draft: Finding, trouble: NodeTrouble, fact: Fact) -> Finding:
     """Word the draft on a shutdown with who requested it, or with a note that this is unknown."""
     request = trouble.request
+    offer = Cause(CauseKind.RULE, Basis.STATED, CERTAIN if request else LIKELY, headline(fact))
     if request and request.reason:
-        offer = Cause(CauseKind.RULE, Basis.STATED, draft.confidence, headline(fact))
-        return investigate_draft(data, offer, draft, trouble, FindingFrame(partial(headline, fact), after=draft.remedy))
+        return decided_finding(
+            data, trouble, draft, offer, frame=FindingFrame(partial(headline, fact), after=draft.remedy)
+        )
     if request and (request.of_machine or request.job):
         sentence = Phrase("These files do not show who asked for it.")
         if request.running_job:
             sentence = Phrase.joined([sentence, request.running_job])
         draft = draft._replace(parts=(Part(Aspect.OPEN, sentence),))
-    return draft._replace(title=headline(fact))
+    return decided_finding(data, as_state(trouble, facts=trouble.facts), draft, offer)
 
 
 def abrupt_log_end_part(data: ClusterData, end: BootEnd) -> Part:

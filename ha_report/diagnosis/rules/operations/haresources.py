@@ -7,7 +7,7 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.operations.haresources import FailedScript, failed_scripts, is_started_again
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.from_cause import decision_on, worded
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.adjacent import script_output
@@ -61,16 +61,12 @@ def _finding(data: ClusterData, failed: FailedScript) -> Finding:
         "Then have heartbeat start the resources again: restart it on {node}. This interrupts what runs there.",
         node=node,
     )
-    offer = _conclusion(data, failed, node)
-    remedy = offer.fix
-    if "resource-script-not-compliant" not in kinds:
-        remedy += (restart,)
     draft = Finding(
         parts=(Part(Aspect.MEANING, gave_up),) if "resources-given-up" in kinds else (),
         node=failed.node,
         time=utc(failed.first.time_us),
         evidence=quotes(data, [*failed.complaints[:_MAX_QUOTED], *failed.results[:_MAX_QUOTED]]),
-        remedy=remedy,
+        remedy=() if "resource-script-not-compliant" in kinds else (restart,),
         verify=(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),
     )
     trouble = from_failures.trouble_of_reports(
@@ -79,18 +75,18 @@ def _finding(data: ClusterData, failed: FailedScript) -> Finding:
     frame = FindingFrame(
         lambda why: Phrase("{what} failed on {node}: {reason}", what=_describe_resource(failed), node=node, reason=why)
     )
-    finding = investigate_draft(data, offer, draft, trouble, frame)
-    return finding._replace(remedy=draft.remedy, verify=draft.verify)
+    decision = decision_on(data, trouble, draft, *_causes(data, failed, node))
+    return worded(data, draft, decision, frame)._replace(remedy=decision.offer.fix, verify=draft.verify)
 
 
-def _conclusion(data: ClusterData, failed: FailedScript, node: str) -> Cause:
-    """Return why a script failed."""
+def _causes(data: ClusterData, failed: FailedScript, node: str) -> Iterator[Cause]:
+    """Offer the reasons why a script may have failed."""
     if missing := next(filter(None, (_MISSING.search(event.text) for event in failed.complaints)), None):
-        return _missing_program_cause(
+        yield _missing_program_cause(
             _describe_resource(failed), node, (missing["agent"] or missing["shell"]).rpartition("/")[2]
         )
     if any(_NO_SCRIPT in event.text for event in failed.results):
-        return Cause(
+        yield Cause(
             kind=CauseKind.STATE,
             basis=Basis.STATED,
             confidence=CERTAIN,
@@ -106,8 +102,8 @@ def _conclusion(data: ClusterData, failed: FailedScript, node: str) -> Cause:
             ),
         )
     if any(event.kind == "resource-script-not-compliant" for event in failed.results):
-        return _non_lsb_stop_cause(data, failed, node)
-    return _generic_cause(data, failed, node)
+        yield _non_lsb_stop_cause(data, failed, node)
+    yield _generic_cause(data, failed, node)
 
 
 def _non_lsb_stop_cause(data: ClusterData, failed: FailedScript, node: str) -> Cause:

@@ -26,11 +26,13 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
 from ha_report.diagnosis.findings.equal_failures import series_ends_by_failure
-from ha_report.diagnosis.findings.fact_sentences import ids_of
-from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.trouble_context import lasting_outages
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.facts.model import ids_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incidents.all_incidents import are_of_one_incident
@@ -39,6 +41,7 @@ from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.times import SECOND, microseconds, utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.wording.phrases import duration_text, listed
 
 _MIN_SHORT_RUNS = 2  # short runs on one node
@@ -164,25 +167,29 @@ def _finding(data: ClusterData, resource: str, runs: list[ShortRun]) -> Finding:
         remedy=(*search, *cleanup_steps(data, failures)),
     )
     frame = FindingFrame(partial(failure_title, failures), after=cleanup_steps(data, failures))
-    return investigate_draft(data, offer, draft, trouble, frame)
+    return decided_finding(data, trouble, draft, offer, frame=frame)
 
 
 @rule("start-failed-unnoticed")
 def start_failed_unnoticed(data: ClusterData) -> Iterator[Finding]:
     """Say that a service is shown as started, though its unit's start command failed and left no process."""
     for failed in unnoticed_failed_starts(data).values():
-        yield Finding(
-            confidence=CAUSE_UNKNOWN,
-            title=Phrase(
+        trouble = trouble_of_state(
+            resource=failed.resource,
+            node=failed.node,
+            time_us=failed.since_us,
+            context=lasting_outages(data, [failed.resource]),
+        )
+        offer = state_cause(
+            Phrase(
                 "{resource} is not running on {node}, though the cluster shows it as started",
                 resource=failed.resource,
                 node=failed.node,
             ),
-            cause=Phrase.joined(list(_cause_sentences(data, failed))),
-            claim=Claim(basis=Basis.NONE),
-            resource=failed.resource,
-            node=failed.node,
-            time=utc(failed.since_us),
+            CAUSE_UNKNOWN,
+            Phrase.joined(list(_cause_sentences(data, failed))),
+        )
+        draft = Finding(
             evidence=(*failed.output[-_MAX_QUOTED:], *quotes(data, failed.sources)),
             remedy=_remedy(data, failed),
             verify=(
@@ -190,6 +197,7 @@ def start_failed_unnoticed(data: ClusterData) -> Iterator[Finding]:
                 system.UNIT.fill(unit=failed.unit).on(failed.node),
             ),
         )
+        yield decided_finding(data, trouble, draft, offer)
 
 
 def _cause_sentences(data: ClusterData, failed: UnnoticedFailedStart) -> Iterator[str]:

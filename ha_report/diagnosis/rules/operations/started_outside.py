@@ -9,18 +9,21 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.cluster.operations.found_running import FoundRunning, found_running
 from ha_report.diagnosis.advice import check, reprobe_command, system, watch
-from ha_report.diagnosis.findings.concerned_facts import state_of_resources
+from ha_report.diagnosis.causes.cause import Cause
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.state_clauses import running_clause
+from ha_report.diagnosis.findings.trouble_context import facts_made_from, outage_of_service
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
 from ha_report.logs.lines.status_lines import status_line_of
 from ha_report.results.finding import Aspect, Finding, Part
-from ha_report.times import utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.wording.phrases import listed
 
 
-@rule("started-outside", concerns=state_of_resources)
+@rule("started-outside")
 def started_outside(data: ClusterData) -> Iterator[Finding]:
     """Say that a resource ran before the cluster started it, which means that another program also starts it.
 
@@ -52,14 +55,16 @@ def _finding(data: ClusterData, running: FoundRunning) -> Finding:
         cause = Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes)
     twice = Phrase(", so it was active on two nodes") if running.active_twice_event is not None else ""
     remedy = _address_remedy(address, nodes) if is_address else _service_remedy(data, running, agent, nodes)
-    draft = Finding(
-        severity="error" if running.active_twice_event is not None or running.is_on_several_nodes else "warning",
-        confidence=confidence,
-        cause=cause,
-        parts=tuple(_parts(running, is_address=is_address)),
+    time_us = running.probes[0].time_us
+    context = facts_made_from(data, [*running.probes, running.active_twice_event])
+    trouble = trouble_of_state(
         resource=running.resource,
         node=running.nodes[0],
-        time=utc(running.probes[0].time_us),
+        time_us=time_us,
+        context=context or outage_of_service(data, running.resource, time_us),
+    )
+    draft = Finding(
+        severity="error" if running.active_twice_event is not None or running.is_on_several_nodes else "warning",
         evidence=quotes(
             data,
             [
@@ -74,41 +79,44 @@ def _finding(data: ClusterData, running: FoundRunning) -> Finding:
         references=("Pacemaker Explained: services of the cluster must not be started by the system; multiple-active",),
     )
     blocked = [state.node for state in states_of(data, running.resource) if state.blocked and state.runs and state.node]
-    if len(blocked) > 1:
-        return _as_blocked_finding(data, draft, running.resource, blocked)
-    return draft._replace(
-        title=Phrase(
-            "{resource} was up on {nodes} before the cluster started it{twice}",
-            resource=running.resource,
-            nodes=nodes,
-            twice=twice,
-        ),
+    clause = Phrase(
+        "{resource} was up on {nodes} before the cluster started it{twice}",
+        resource=running.resource,
+        nodes=nodes,
+        twice=twice,
     )
+    offers = [inferred_cause(clause, confidence, cause)._replace(parts=tuple(_parts(running, is_address=is_address)))]
+    if len(blocked) > 1:
+        offers.append(_blocked_cause(data, running, blocked, confidence))
+        draft = draft._replace(evidence=(*draft.evidence, *status_line_of(data, running.resource, "blocked")))
+    return decided_finding(data, trouble, draft, *offers)
 
 
-def _as_blocked_finding(data: ClusterData, draft: Finding, resource: str, nodes: list[str]) -> Finding:
-    """Return the finding about a resource that still runs twice, as the cluster was told not to recover from that."""
-    return draft._replace(
-        title=Phrase(
+def _blocked_cause(data: ClusterData, running: FoundRunning, nodes: list[str], confidence: Confidence) -> Cause:
+    """Return the cause for a resource that still runs twice, as the cluster was told not to recover from that."""
+    resource, node = running.resource, running.nodes[0]
+    offer = state_cause(
+        Phrase(
             "{state} at once, and the cluster leaves it that way (multiple-active=block)",
             state=running_clause(data, [resource], nodes),
         ),
-        cause=Phrase("It was started outside the cluster on {node}.", node=draft.node),
+        confidence,
+        Phrase("It was started outside the cluster on {node}.", node=node),
+    )
+    return offer._replace(
         parts=(
             Part(
                 Aspect.MEANING,
                 Phrase("The cluster does not manage it while it runs on two nodes. Shared data can be damaged."),
             ),
         ),
-        evidence=(*draft.evidence, *status_line_of(data, resource, "blocked")),
-        remedy=(
+        fix=(
             Phrase(
                 "Stop it on {node} the same way it was started there. This interrupts whatever uses that instance."
                 " Then have the cluster probe it again:",
-                node=draft.node,
+                node=node,
             ),
             reprobe_command(data, resource),
-            *draft.remedy,
         ),
     )
 

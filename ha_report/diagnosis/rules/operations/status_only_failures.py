@@ -15,25 +15,30 @@ from ha_report.cluster.operations.agent_log import agent_line_message
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.operations.stale_failures import StaleFailure, stale_failures
+from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup, diagnostic_steps, set_failure_timeout, watch
-from ha_report.diagnosis.findings.concerned_facts import state_of_resources, unended_outages
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
+from ha_report.diagnosis.findings.trouble_context import lasting_outages, latest_of, outage_of_service
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.adjacent import agent_lines_since
 from ha_report.facts.all_facts import facts_of_resource
+from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
-from ha_report.facts.of_failures import failed_facts
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.status_lines import status_lines_with_marks
-from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
+from ha_report.troubles.from_failures import trouble_of_failure
+from ha_report.troubles.from_states import as_state, trouble_of_state
 from ha_report.wording.phrases import duration_text, listed
 
 
-@rule("start-pending", depth=Depth.STATE, concerns=unended_outages)
+@rule("start-pending", depth=Depth.STATE)
 def start_pending(data: ClusterData) -> Iterator[Finding]:
     """Say that a start has been running for some time, and had not ended when the last status was taken."""
     for start, length_us in starts_under_way(data):
@@ -42,25 +47,32 @@ def start_pending(data: ClusterData) -> Iterator[Finding]:
         name, node = start.base_resource, start.node or start.writer
         words = {"resource": name, "node": node, "length": duration_text(length_us / SECOND, math.floor)}
         messages = [(line, agent_line_message(line)) for line in agent_lines_since(data, start)[-1:]]
-        finding = Finding(
-            confidence=CAUSE_UNKNOWN,
-            title=Phrase("{resource} is still starting on {node} after {length}", **words),
-            cause=Phrase(
-                "The start has no result yet. It may only be slow; the cluster waits until it ends or times out."
-            ),
+        unended = (fact for fact in facts_of_resource(data, name, *OUTAGES) if not is_after(start, fact.span[1]))
+        trouble = trouble_of_state(
+            resource=name,
+            node=node,
+            time_us=start.time_us,
+            context=lasting_outages(data, [name]) or latest_of(data, unended),
+        )
+        offer = state_cause(
+            Phrase("{resource} is still starting on {node} after {length}", **words),
+            CAUSE_UNKNOWN,
+            Phrase("The start has no result yet. It may only be slow; the cluster waits until it ends or times out."),
+        )
+        draft = Finding(
             parts=tuple(
                 Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=text), (line,), name, text)
                 for line, text in messages
             ),
-            resource=name,
-            node=node,
-            time=utc(start.time_us),
             evidence=(*quotes(data, [start]), *status_lines_with_marks(data, name, "Starting")),
             remedy=(Phrase("Read the service's own log on {node}.", **words),),
         )
         from ha_report.diagnosis.findings.stalled_operations import stalled_finding  # noqa: PLC0415 - rarely needed
 
-        yield stalled_finding(data, "start", finding) or finding
+        stalled = stalled_finding(
+            data, "start", draft._replace(resource=name, node=node, time=utc(start.time_us)), offer.details
+        )
+        yield stalled or decided_finding(data, trouble, draft, offer)
 
 
 @rule("failure-still-listed", topic=Topic.OLD_RECORD)
@@ -78,29 +90,32 @@ def failure_still_listed(data: ClusterData) -> Iterator[Finding]:
 
 def _finding(data: ClusterData, stale: StaleFailure) -> Finding:
     failure = stale.failure
-    return Finding(
-        severity="notice",
-        confidence=CERTAIN if stale.restart is not None else LIKELY,
-        title=Phrase(
+    trouble = as_state(trouble_of_failure(data, failure))
+    offer = state_cause(
+        Phrase(
             "{resource} has recovered on {node}, but its failed {operation} is still listed",
             resource=failure.resource,
             node=failure.node,
             operation=failure.operation,
         ),
-        cause=Phrase.joined(_cause_sentences(stale)),
+        CERTAIN if stale.restart is not None else LIKELY,
+        Phrase.joined(_cause_sentences(stale)),
+    )
+    draft = Finding(
+        severity="notice",
         parts=(
             *fact_parts(data, _restart_facts(data, stale), Aspect.IMPACT),
             *_fail_count_parts(data, failure),
         ),
         resource=failure.first.resource,
         node=failure.node,
-        claim=Claim(trouble_id=failed_facts(data)[failure].id),
         time=utc(stale.failed_us),
         evidence=quotes(data, [stale.status_line, stale.restart.source if stale.restart else None]),
         remedy=tuple(_remedy(data, stale)),
         verify=(Phrase("The list of failed actions must be empty:"), watch(data)),
         references=("Pacemaker Explained: failure-timeout",),
     )
+    return decided_finding(data, trouble, draft, offer)
 
 
 def _cause_sentences(stale: StaleFailure) -> Iterator[str]:
@@ -139,7 +154,7 @@ def _remedy(data: ClusterData, stale: StaleFailure) -> Iterator[str]:
         yield from set_failure_timeout(data, failure.resource)
 
 
-@rule("shown-failed", depth=Depth.STATE, concerns=state_of_resources)
+@rule("shown-failed", depth=Depth.STATE)
 def shown_failed(data: ClusterData) -> Iterator[Finding]:
     """Say that a status shows a resource as FAILED, if nothing shows which operation failed and why.
 
@@ -174,13 +189,16 @@ def shown_failed(data: ClusterData) -> Iterator[Finding]:
             remedy += [CLEAN_UP, *(cleanup(data, name, node) for node in blocked)]
         else:
             title = Phrase("{resource} failed{where}; the reason is not in these files", resource=name, where=where)
-        yield Finding(
-            confidence=CAUSE_UNKNOWN,
-            title=title,
-            parts=(Part(Aspect.OPEN, unknown),),
-            claim=Claim(facts=tuple(fact.id for fact in holds)),
+        trouble = trouble_of_state(
             resource=name,
             node=first_node,
+            facts=tuple(fact.id for fact in holds),
+            context=lasting_outages(data, [name]) or outage_of_service(data, name, None),
+        )
+        offer = inferred_cause(title, CAUSE_UNKNOWN)
+        draft = Finding(
+            parts=(Part(Aspect.OPEN, unknown),),
             evidence=status_lines_with_marks(data, name, "FAILED", 'failed="true"'),
             remedy=tuple(remedy),
         )
+        yield decided_finding(data, trouble, draft, offer)

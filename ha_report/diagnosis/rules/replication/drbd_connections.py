@@ -22,15 +22,18 @@ from ha_report.copies.model import CopyState
 from ha_report.diagnosis.advice import turn_on_fencing, watch
 from ha_report.diagnosis.advice.drbd import node_of, show_drbd, steps_to_reconnect
 from ha_report.diagnosis.causes.preceding_events import failures_caused_by_disconnection
-from ha_report.diagnosis.findings.concerned_facts import state_of_drbd
+from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
-from ha_report.diagnosis.findings.from_records import with_decision
+from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
+from ha_report.diagnosis.findings.trouble_context import lasting_outages, outage_of_drbd
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.facts.of_failures import failure_ids
 from ha_report.history.remaining_effects import end_of_failures
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.translation import Phrase
+from ha_report.troubles.from_states import trouble_of_state
 from ha_report.troubles.model import TroubleKind
 from ha_report.wording.phrases import listed
 
@@ -40,12 +43,12 @@ _CHECK_AGAIN = Phrase(
 )
 
 
-@rule("drbd-disconnected", concerns=state_of_drbd)
+@rule("drbd-disconnected")
 def drbd_disconnected(data: ClusterData) -> Iterator[Finding]:
     """Say that a node dropped the connection of a DRBD device, most likely after a split brain, and whose data is current."""
     for device, statuses in drbd_statuses(data).items():
         if any(row.state == STANDALONE for status in statuses for row in status.connections):
-            yield with_decision(data, TroubleKind.REPLICATION, _finding(data, device, statuses))
+            yield _finding(data, device, statuses)
 
 
 def _finding(data: ClusterData, device: str, statuses: list[DrbdStatus]) -> Finding:
@@ -60,20 +63,22 @@ def _finding(data: ClusterData, device: str, statuses: list[DrbdStatus]) -> Find
         steps = [_CHECK_AGAIN, show_state]
     if fencing_is_off(data):
         steps += turn_on_fencing(data)
+    details = Phrase("A node that is StandAlone does not reconnect by itself, so the nodes' data differs.")
+    clause = Phrase(
+        "{device} is not replicated: DRBD dropped the connection, most likely after a split brain", device=device
+    )
+    offers = [inferred_cause(clause, LIKELY, details)]
     if detected:
-        title = Phrase("{device} is not replicated: DRBD had a split brain and dropped the connection", device=device)
-    else:
-        title = Phrase(
-            "{device} is not replicated: DRBD dropped the connection, most likely after a split brain", device=device
-        )
-    return Finding(
-        confidence=CERTAIN if detected else LIKELY,
-        title=title,
-        cause=Phrase("A node that is StandAlone does not reconnect by itself, so the nodes' data differs."),
+        clause = Phrase("{device} is not replicated: DRBD had a split brain and dropped the connection", device=device)
+        offers.append(state_cause(clause, CERTAIN, details))
+    failure_facts = failure_ids(data, failed)
+    context = lasting_outages(data, [name] if name else []) or failure_facts or outage_of_drbd(data, None)
+    trouble = trouble_of_state(TroubleKind.REPLICATION, resource=name, context=context)
+    draft = Finding(
+        claim=Claim(failures=failure_facts),
         parts=tuple(
             _parts(data, device, reported_not_installed=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed))
         ),
-        resource=name,
         evidence=merge_evidence(
             quotes(data, [row.source for status in statuses for row in status.connections if not is_connected(row)]),
             quotes(data, detected),
@@ -83,6 +88,7 @@ def _finding(data: ClusterData, device: str, statuses: list[DrbdStatus]) -> Find
         verify=(Phrase("All nodes must be connected, and all disks UpToDate:"), show_state, watch(data)),
         references=("DRBD User's Guide: manual split brain recovery",),
     )
+    return decided_finding(data, trouble, draft, *offers)
 
 
 def _may_status_be_outdated(data: ClusterData, statuses: list[DrbdStatus]) -> bool:

@@ -1,0 +1,45 @@
+"""Gives a new claim its trouble, its failures and its incidents.  All later steps only look them up."""
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.results.finding import Claim
+from ha_report.troubles.decided import decided_troubles
+from ha_report.troubles.model import Trouble
+
+_FAILURE_PREFIX = f"{FactKind.FAILED.value}-"
+
+
+def claim_on(data: ClusterData, trouble: Trouble, draft: Claim) -> Claim:
+    """Return the claim on a trouble.  Its `draft` may name further facts and failures with the same cause."""
+    trouble_id, numbers = trouble.id, incident_numbers_by_fact(data)
+    decided_troubles(data)[trouble_id] = trouble
+    facts = tuple(dict.fromkeys((*draft.facts, *trouble.facts)))
+    failures = (fact_id for fact_id in facts if fact_id.startswith(_FAILURE_PREFIX))
+    own = tuple(fact_id for fact_id in facts if fact_id in numbers)
+    context = () if own else tuple(fact_id for fact_id in trouble.context if fact_id in numbers)
+    return draft._replace(
+        trouble_id=trouble_id,
+        facts=facts,
+        failures=tuple(dict.fromkeys((*failures, *draft.failures))),
+        placed_by=own or context,
+        sequel_to=tuple(fact_id for fact_id in context if _is_sequel(trouble, fact_with_id(data, fact_id))),
+        incidents=tuple(sorted({number for fact_id in own or context for number in numbers[fact_id]})),
+    )
+
+
+def _is_sequel(trouble: Trouble, fact: Fact) -> bool:
+    return trouble.time_us is not None and trouble.time_us > order_of(fact) + SETTLED
+
+
+@per_cluster
+def incident_numbers_by_fact(data: ClusterData) -> dict[str, list[int]]:
+    """Map the id of each fact to the incidents that contain it."""
+    numbers: dict[str, list[int]] = {}
+    for number, incident in enumerate(incidents_of(data), 1):
+        request = None if incident.troubles else incident.request  # if nothing failed, it is the fault
+        for fact in filter(None, (request, *incident.facts)):
+            numbers.setdefault(fact.id, []).append(number)
+    return numbers
