@@ -82,6 +82,11 @@ def _obstacle_statement(data: ClusterData, fact: Fact) -> Statement:
         return statement_of(Phrase("{node} was out of the cluster", node=fact.node), [fact])
     if fact.kind is FactKind.BANNED and fact.how == "failures":
         return statement_of(_failure_ban_text(data, fact), [fact])
+    if fact.kind is FactKind.BANNED and fact.how == "fatal error":
+        text = Phrase(
+            "The cluster treated the error of {resource} as fatal, and tried no other node", resource=fact.resource
+        )
+        return statement_of(text, [fact])
     if fact.follows is None and (change := change_at(data, fact.time_us, fact.detail)):
         made = describe_start([change], time_formatter(data))
     else:

@@ -34,6 +34,7 @@ from reports.incident_list.entry_texts import phase_texts
 UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")
 UNKNOWN_REPAIR = Phrase("As far as the records show, the cause has yet to be corrected.")
 _FENCING_DEFINITION = Phrase("To fence a server is to force it off, so that another can safely take over.")
+_BANS_BY_FAILURE = ("failures", "hard error", "fatal error")  # values of `how`: no rule made these
 _OBSTACLE_SUMMARIES = {
     FactKind.FENCING_FAILED: Phrase("a failure to force a server off (fencing)"),
     FactKind.NO_QUORUM: Phrase("the lack of a majority of the servers (quorum)"),
@@ -121,7 +122,7 @@ def _main_obstacle(scope: PostmortemScope) -> Statement | None:
         for link in links:
             fact = fact_with_id(scope.data, link.statement.facts[0])
             is_manual_ban = constraint_of(scope.data, fact).startswith("cli-ban-")
-            if (FactKind.BANNED if is_manual_ban else link.kind) is kind and fact.how != "failures":
+            if (FactKind.BANNED if is_manual_ban else link.kind) is kind and fact.how not in _BANS_BY_FAILURE:
                 if link.holds and scope.incident and any(outage.end is None for outage in scope.incident.outages):
                     return link.statement._replace(text=Phrase("The recovery is held up by {obstacle}", obstacle=text))
                 return link.statement._replace(text=Phrase("The recovery was held up by {obstacle}", obstacle=text))

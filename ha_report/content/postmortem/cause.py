@@ -1,6 +1,6 @@
 """The postmortem's Cause section: why the fault and each later trouble happened, only as surely as the files prove it."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.content.postmortem.blocks import bullets, paragraph
@@ -44,7 +44,7 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
         later = [(link, other) for link, other in later if other is not origin]
     elif scope.incident and not scope.incident.troubles and scope.course.obstacles:
         yield from paragraph([Phrase("No server was allowed to run the service.")])
-    else:
+    elif not _was_quorum_given_up(scope):
         yield from paragraph([Phrase("The records do not establish how it began.") if later else _UNKNOWN_CAUSE])
     yield from paragraph(_stops_without_quorum(scope))
     for link, other in later[:MAX_OTHER_CAUSES]:
@@ -53,6 +53,13 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
         yield from paragraph([Phrase("{label}: {text}", label=label, text=title), *caveat, *_triggers(scope, other)])
         if not has_cause(other):
             yield from _clue_blocks(scope, other)
+
+
+def _was_quorum_given_up(scope: PostmortemScope) -> bool:
+    """Say whether orderly shutdowns cost the quorum.  They are the cause, although nothing failed."""
+    if scope.incident is None or scope.account.fault.link.kind is not FactKind.NO_QUORUM:
+        return False
+    return scope.account.links[0].role is LinkRole.TRIGGER
 
 
 def _stops_without_quorum(scope: PostmortemScope) -> Iterator[Statement]:
@@ -70,6 +77,8 @@ def _stops_without_quorum(scope: PostmortemScope) -> Iterator[Statement]:
 def _fault_blocks(scope: PostmortemScope, finding: Finding) -> Iterator[PostmortemBlock]:
     # Sentences without proof would fit any incident of the kind, and those that state facts are in the timeline.
     proven = [part.sentence for part in _parts(finding, Aspect.CAUSE, Aspect.DIFFERS) if part.proof and not part.facts]
+    later_titles = [other.title for _, other in scope.account.later_causes if other is not finding]
+    proven = [sentence for sentence in proven if not _embeds(sentence, later_titles)]
     details = proven[:MAX_DETAILS] if has_cause(finding) else []
     if _is_bare_split(scope, finding) and not details:
         yield from paragraph([as_sentence(finding.title), _parts(finding, Aspect.CAUSE)[0].sentence])
@@ -80,6 +89,11 @@ def _fault_blocks(scope: PostmortemScope, finding: Finding) -> Iterator[Postmort
         yield from _quotation_blocks(finding)
     if not (has_cause(finding) and (finding.claim.faulty or any(part.is_trigger for part in finding.parts))):
         yield from _clue_blocks(scope, finding)
+
+
+def _embeds(sentence: str, titles: Sequence[str]) -> bool:
+    """Say whether a sentence only refers to one of the findings that get a paragraph of their own."""
+    return isinstance(sentence, Phrase) and any(word in titles for word in sentence.words.values())
 
 
 def _cause_sentences(finding: Finding) -> list[str]:

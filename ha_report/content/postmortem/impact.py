@@ -131,7 +131,7 @@ def range_explanation(scope: PostmortemScope) -> Iterator[str]:
     if first_us and last_us and main.elapsed.latest_us and last_us - first_us > APPROXIMATE_TIME:
         clock = time_formatter(scope.data)
         yield Phrase(
-            "The cluster's own records show only that the outage began between {earliest} and {latest}.",
+            "The outage began at some time between {earliest} and {latest}.",
             earliest=clock(first_us),
             latest=clock(last_us),
         )

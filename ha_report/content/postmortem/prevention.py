@@ -34,6 +34,8 @@ def _measure(scope: PostmortemScope, role: LinkRole, fact: Fact) -> Phrase | Non
         return Phrase("Make sure that fencing is enabled and works, so that only one side of a split runs a service")
     if fact.kind is FactKind.FAILED and (fact.detail, fact.how) == ("stop", "timed out"):
         return Phrase("Test that {resource} stops within its time limit, also under load", resource=fact.resource)
+    if role is LinkRole.FAULT and fact.kind is FactKind.NO_QUORUM:
+        return Phrase("Before stopping the cluster on a server, check that a majority of the servers remains")
     if role is LinkRole.TRIGGER and fact.how in NODE_KINDS and has_cause(scope.finding):
         if _STOP_BY_HAND.match(command_of(scope.data, fact)):
             return Phrase("Before stopping anything by hand that the cluster relies on, put the server in standby")

@@ -13,7 +13,7 @@ from ha_report.content.summary.remaining_risks import (
     resources_without_replica,
 )
 from ha_report.content.summary.state_lines import state_lines_of
-from ha_report.content.summary.told_incident import incident_verdict, told_incident, with_fault
+from ha_report.content.summary.told_incident import incident_verdict, overlooked_incident, told_incident, with_fault
 from ha_report.history.last_state import is_down_now, resource_location
 from ha_report.history.service_state import down_resources
 from ha_report.history.service_state_model import FailingDaemon, ServiceState
@@ -62,13 +62,11 @@ def base_summary(
     window, state = (utc(begin), utc(end)), present_state(data)
     if state.has_status:
         state = state._replace(failing_daemons=_failing_daemons(all_findings or findings))
+    told = chosen
     if chosen:
         verdict = incident_verdict(data, chosen, findings)
     else:
-        verdict = verdict_of(data, findings, group_failures(data.failed_operations), state)
-    told = chosen or told_incident(data, verdict)
-    if told and not chosen:
-        verdict = with_fault(data, verdict, told, findings_by_number(data, findings).get(told.number, ()))
+        verdict, told = _overall_verdict(data, findings, state)
     return Summary(
         version=version,
         zone=data.zone,
@@ -85,6 +83,18 @@ def base_summary(
         pressing_findings=pressing_findings(findings, verdict),
         running_by_resource=_running_by_resource(data),
     )
+
+
+def _overall_verdict(
+    data: ClusterData, findings: Sequence[Finding], state: ServiceState
+) -> tuple[Verdict, Incident | None]:
+    """Return the headline on the whole period, and the incident that it tells."""
+    verdict = verdict_of(data, findings, group_failures(data.failed_operations), state)
+    if told := overlooked_incident(data, verdict):
+        return incident_verdict(data, told, findings_by_number(data, findings).get(told.number, ())), told
+    if told := told_incident(data, verdict):
+        verdict = with_fault(data, verdict, told, findings_by_number(data, findings).get(told.number, ()))
+    return verdict, told
 
 
 def state_lines_for(

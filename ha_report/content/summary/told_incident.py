@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY
 from ha_report.content.summary.headline import finding_verdict
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
@@ -31,6 +32,19 @@ def told_incident(data: ClusterData, verdict: Verdict) -> Incident | None:
     if verdict.severity != "error":
         return None
     return next(reversed(incidents_of(data)), None)
+
+
+def overlooked_incident(data: ClusterData, verdict: Verdict) -> Incident | None:
+    """Return the last unplanned outage, if the headline tells of no trouble.  Nothing need have failed for one."""
+    if verdict.severity == "error" or told_incident(data, verdict):
+        return None
+    if verdict.finding and verdict.severity == "warning" and not verdict.finding.claim.is_about_future:
+        return None  # it is about something that is wrong now
+    for incident in reversed(incidents_of(data)):
+        was_down = any((outage.length.earliest_us or 0) >= QUICK_RECOVERY for outage in incident.outages)
+        if was_down and not (incident.lasts or incident.may_be_planned or is_older_than_logs(data, incident.span[1])):
+            return incident
+    return None
 
 
 def leading_finding(findings: Sequence[Finding]) -> Finding | None:

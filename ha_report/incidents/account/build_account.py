@@ -100,6 +100,10 @@ def _is_told(consequence: AccountLink, fault: AccountLink, repairs: Sequence[Acc
     first = consequence.statement.facts[0]
     if consequence.kind in (FactKind.FENCED, FactKind.FENCING_REQUESTED):
         return set(consequence.statement.facts).issubset(fault.statement.facts)
+    if consequence.kind is FactKind.BANNED and consequence.tells_end:
+        ending = (link for link in repairs if link.is_decisive and link.role is LinkRole.REPAIR)
+        if any(link.time.is_near(consequence.time, CLOCK_SKEW) for link in ending):
+            return True
     return any(first in link.statement.facts for link in repairs)
 
 

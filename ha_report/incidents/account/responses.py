@@ -45,10 +45,18 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
                 is_outcome = main is not None and service == main.service and outage is outages[-1]
                 if is_outcome and (detour := _detour(data, outages, link.node)):
                     link = link._replace(brief=Phrase("moved it to {node} and back", node=detour))
+                elif is_outcome and link.kind is FactKind.RESTARTED and _has_left_first_node(outages, link.node):
+                    link = link._replace(brief=Phrase("moved it to {node}", node=link.node))
                 yield link if is_outcome else link._replace(brief=None)
     yield from _return_links(data, incident)
     yield from _boot_links(incident)
     yield from _expired_ban_links(data, incident)
+
+
+def _has_left_first_node(outages: Sequence[ServiceOutage], last_node: str | None) -> bool:
+    """Say whether a service had moved before its last outage."""
+    first_nodes = {fact.node for fact in outages[0].facts if fact.node}
+    return len(outages) > 1 and bool(first_nodes) and last_node not in first_nodes
 
 
 def _detour(data: ClusterData, outages: Sequence[ServiceOutage], last_node: str | None) -> str | None:

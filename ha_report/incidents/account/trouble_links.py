@@ -6,12 +6,12 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW, SETTLED
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.lasting_facts import ids_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset
-from ha_report.history.time_bounds import Bounds, at
+from ha_report.history.time_bounds import Bounds, at, is_later
 from ha_report.incidents.account.fault import (
     can_explain,
     cause_key,
@@ -29,7 +29,7 @@ from ha_report.translation import Phrase
 from ha_report.wording.failure_reasons import with_fatal_signal
 from ha_report.wording.labels import OTHER_LABEL
 from ha_report.wording.phrases import listed
-from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar
+from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar, statement_of
 from ha_report.wording.times import time_formatter
 
 _IMPLIED_ABSENCES = (Onset.FENCED.value, Onset.UNKNOWN.value, Onset.LEFT.value)
@@ -48,7 +48,7 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
     groups = grouped(_without_lesser_signs(list(_later_troubles(incident, onset))), repeat_key)
     if onset:
         repeats = groups.pop(repeat_key(onset[0]), [])
-        yield explained_by(_fault_link(data, onset, repeats, fault), fault)
+        yield explained_by(_with_unnoticed_time(data, incident, _fault_link(data, onset, repeats, fault)), fault)
     else:
         yield explained_by(stop_link(incident, LinkRole.FAULT), fault)
     told = {cause_key(fault)} if fault else set()
@@ -156,6 +156,18 @@ def _fault_link(
     for facts in alike + graver[-1:]:
         text = Phrase.joined([Phrase("{sentence}.", sentence=text), describe_start(facts, time_formatter(data)).text])
     return link._replace(statement=link.statement._replace(text=text, facts=ids_of([*first, *onset, *repeats])))
+
+
+def _with_unnoticed_time(data: ClusterData, incident: Incident, link: AccountLink) -> AccountLink:
+    """Add to a failed health check since when the resource is known to have been down, if that was much earlier."""
+    check, outage = incident.troubles[0], incident.outages[0].facts[0] if incident.outages else None
+    if outage is None or outage.kind is not FactKind.DOWN or outage.follows != check.id or check.detail != "monitor":
+        return link
+    if len(link.statement.facts) > 1 or not is_later(check.time_us, order_of(outage) + APPROXIMATE_TIME):
+        return link
+    time = time_formatter(data)(order_of(outage))
+    text = Phrase("{what}; it had been down since {time}", what=link.statement.text, time=time)
+    return link._replace(statement=statement_of(text, [check, outage]))
 
 
 def stop_link(incident: Incident, role: LinkRole) -> AccountLink:

@@ -5,7 +5,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import SETTLED
-from ha_report.facts.all_facts import facts_during
+from ha_report.facts.all_facts import facts_during, facts_following
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset
@@ -44,6 +44,8 @@ class TroubleRoles:
             return LinkRole.AFTERMATH
         if self._is_reset(trouble):
             return LinkRole.RESPONSE
+        if trouble.detail == "stop" and self._awaited_fencing(trouble):
+            return LinkRole.AFTERMATH
         is_new = is_spontaneous(trouble) or (trouble.detail == "stop" and self._follows_calm(trouble))
         if is_new and not self._is_amid_outage(trouble):
             return LinkRole.FAULT
@@ -64,6 +66,12 @@ class TroubleRoles:
         before = self._troubles.overlapping(onset_us(trouble.begin) - SETTLED, trouble.time_us)
         return any(fact.node in nodes and _calls_for_fencing(self._data, fact) for fact in before)
 
+    def _awaited_fencing(self, trouble: Fact) -> bool:
+        """Say whether a trouble's node had been cut off and was about to be fenced, so that nothing waited for it."""
+        absences = facts_during(self._data, (order_of(trouble), order_of(trouble)), FactKind.ABSENT)
+        cut_off = (fact for fact in absences if fact.node == trouble.node and fact.how == Onset.CUT_OFF.value)
+        return any(facts_following(self._data, fact, FactKind.FENCED) for fact in cut_off)
+
     def _is_of_idle_device(self, trouble: Fact) -> bool:
         """Say whether a fence device failed when no fencing was waiting for it any more."""
         is_settled = self._fencing_settled_us is not None and self._fencing_settled_us < order_of(trouble)
@@ -76,7 +84,7 @@ class TroubleRoles:
     def _is_amid_outage(self, trouble: Fact) -> bool:
         """Say whether a service was already down.  One that is only unseen may have recovered."""
         down = self._down.overlapping(order_of(trouble), order_of(trouble))
-        return any(order_of(fact) < trouble.span[0] for fact in down)
+        return any(order_of(fact) < trouble.span[0] and fact.follows != trouble.id for fact in down)
 
 
 def silent_nodes(trouble: Fact) -> tuple[str | None, ...]:

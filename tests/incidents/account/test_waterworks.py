@@ -1,0 +1,45 @@
+"""The accounts of incidents in a lab's waterworks agree with the truth.md of each."""
+
+import pytest
+
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.model import LinkRole
+from reports.postmortem.as_markdown import render
+from tests.reports.postmortem.web_cluster import report_of
+from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.bulk
+
+
+def report_on(case):
+    [folder] = ROOT.glob(f"tests/data/waterworks/*-{case}/in")
+    return report_of(folder)
+
+
+def test_an_outage_in_which_nothing_failed_is_the_headline():
+    report = report_on("quorum-two-admins")
+    assert (report.told, report.verdict.is_healthy) == (1, False)
+    assert "quorum" in report.verdict.sentence
+    assert "do not establish" not in render(report)
+
+
+def test_a_fatal_error_is_no_rule_and_its_repair_is_told_once():
+    report = report_on("wrong-nic-parameter")
+    assert [link.role.value for link in report.told_incident.account] == [
+        "trigger", "fault", "obstacle", "repair", "response",
+    ]  # fmt: skip
+    assert "rule" not in render(report)
+
+
+def test_failures_on_a_cut_off_node_and_after_the_recovery_hold_nothing_up():
+    entry = report_on("switchport-then-kill").told_incident
+    assert [link.role for link in entry.account if link.kind is FactKind.FAILED] == [LinkRole.AFTERMATH, LinkRole.FAULT]
+    assert entry.response == "fenced node01, moved it to node03"
+
+
+def test_a_late_health_check_says_since_when_the_service_was_down():
+    assert "19:23:18" in report_on("crash-in-maintenance").told_incident.account[0].statement.text
+
+
+def test_the_postmortem_tells_a_second_cause_once():
+    assert render(report_on("three-reasons")).count("/usr/local/bin/metering is missing") == 1
