@@ -20,9 +20,9 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision
 from ha_report.diagnosis.causes.decide import decide, precedence_of
 from ha_report.diagnosis.causes.trigger import trigger_clause, trigger_of, trigger_parts, with_trigger_step
 from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, series_ends_by_failure
-from ha_report.diagnosis.findings.from_cause import completed, decided_finding, draft_for, with_support
+from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_support
 from ha_report.diagnosis.findings.remedy import FindingFrame
-from ha_report.diagnosis.findings.title import open_question_of, title_of_failures
+from ha_report.diagnosis.findings.title import open_question_of, title_of_failures, title_of_trouble
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
 from ha_report.diagnosis.impact.untested_repairs import untested_repair_step
 from ha_report.facts.of_failures import failure_ids
@@ -153,7 +153,8 @@ def _repeat_finding(
     )
     draft = _draft(data, failures, conclusion, consequences)
     trouble = as_state(from_failures.trouble_of_failure(data, failures[0]), facts=draft.claim.facts)
-    finding = decided_finding(data, trouble, draft, offer)
+    decision, frame = decide(data, trouble, offer), FindingFrame()
+    finding = completed(data, draft, decision, frame, title_of_trouble(decision, frame))
     chosen = (tested for tested in first.claim.tested if tested.is_chosen)
     return finding._replace(claim=finding.claim._replace(tested=(*finding.claim.tested, *chosen)))
 
@@ -326,12 +327,14 @@ def _steps_still_needed(data: ClusterData, failures: list[Failure], steps: tuple
     """Return the steps that still apply, given that the resource may have been deleted, restarted or cleaned up."""
     if history_of(data).disabled_or_removed(failures[0].resource) == REMOVED:
         return ()
+    if cleanup_commands(data, failures):
+        return steps
     restarted = {failure.node for failure in failures if not from_failures.trouble_of_failure(data, failure).lasts}
     untried = {failure.node for failure in failures if failure.node} - restarted
     is_repaired = failures[0].operation == "start" and resource_location(data, failures[0].resource).runs
-    if is_repaired and restarted and untried and not cleanup_commands(data, failures):
+    if is_repaired and restarted and untried:
         return (untested_repair_step(data, failures[0], set(filter(None, restarted)), untried),)
-    needless = () if cleanup_commands(data, failures) else (CLEAN_UP, cleanup(data, failures[0].resource, None))
+    needless = (CLEAN_UP, cleanup(data, failures[0].resource, None))
     return tuple(step for step in steps if step not in needless)
 
 

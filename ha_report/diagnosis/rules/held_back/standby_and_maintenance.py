@@ -52,11 +52,8 @@ def _standby_finding(data: ClusterData, node: str, *, by_failure: bool) -> Findi
         time_us=facts[0].time_us if facts and facts[0].begin.earliest_us else None,
         facts=tuple(fact.id for fact in facts if fact.begin.earliest_us),
     )
-    offer = state_cause(
-        Phrase("{state}: no resources can run there", state=state),
-        CERTAIN,
-        _why_in_standby(data, node, by_failure=by_failure),
-    )
+    clause = Phrase("{state}: no resources can run there", state=state)
+    offers = (state_cause(clause, CERTAIN, why) for why in _why_in_standby(data, node, by_failure=by_failure))
     draft = Finding(
         severity="notice",
         evidence=(
@@ -66,18 +63,19 @@ def _standby_finding(data: ClusterData, node: str, *, by_failure: bool) -> Findi
         ),
         remedy=tuple(_steps_to_end_standby(data, node, by_failure=by_failure)),
     )
-    return decided_finding(data, trouble, draft, offer)
+    return decided_finding(data, trouble, draft, *offers)
 
 
-def _why_in_standby(data: ClusterData, node: str, *, by_failure: bool) -> str:
+def _why_in_standby(data: ClusterData, node: str, *, by_failure: bool) -> Iterator[str]:
+    """Yield the possible reasons, the most specific first."""
     if by_failure:
-        return Phrase("An operation with on-fail=standby failed there.")
+        yield Phrase("An operation with on-fail=standby failed there.")
     if any(
         (event.node, event.value, event.reason) == (node, "standby", "environment")
         for event in events_of(data, "online-status")
     ):
-        return Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.")
-    return Phrase("An administrator requested this.")
+        yield Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.")
+    yield Phrase("An administrator requested this.")
 
 
 def _steps_to_end_standby(data: ClusterData, node: str, *, by_failure: bool) -> Iterator[str]:
