@@ -135,9 +135,8 @@ def _sequels(data: ClusterData, claims: Mapping[int, Finding]) -> set[int]:
 
 
 def _left_ban(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a claim explains why the takeover from a lost node failed, on a node that is still barred."""
-    troubles = incidents_about(data, finding)[-1].troubles
-    if finding.basis is Basis.NONE or finding.resource is None or not troubles or troubles[0].resource:
+    """Say whether a claim explains why a resource is still barred from a node."""
+    if finding.basis is Basis.NONE or finding.resource is None:
         return False
     bans = facts_of_resource(data, base_name(finding.resource), FactKind.BANNED)
     return any(ban.lasts and ban.follows in finding.claim.facts for ban in bans)

@@ -10,7 +10,7 @@ from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import NAMED_COMMAND_CHANGES_CIB, ROUNDING, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.time_bounds import Bounds, is_later
+from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.commands import (
     confirming_command,
     constraint_of,
@@ -54,7 +54,9 @@ def _shutdown_links(data: ClusterData, lost_quorum: Fact) -> Iterator[AccountLin
     shutdowns = [fact for fact in absences if fact.how == "request" and order_of(fact) <= time_us]
     if shutdowns and time_us - order_of(shutdowns[-1]) <= SETTLED:
         for fact in shutdowns[-_MAX_TRIGGERS:]:
-            yield _action_link(data, LinkRole.TRIGGER, [leaving_command(data, fact) or fact])
+            told = list(filter(None, (leaving_command(data, fact), fact)))
+            link = _action_link(data, LinkRole.TRIGGER, told[:1])
+            yield link._replace(statement=statement_of(link.statement.text, told))
 
 
 def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
@@ -123,7 +125,8 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
     if is_return and (link := end_link(LinkRole.TRIGGER, [request])):
         return link
     begin_us = incident.begin.latest_us
-    if request.kind is FactKind.ABSENT and not incident.is_planned and is_later(request.span[0] - ROUNDING, begin_us):
+    is_dated_later = begin_us is not None and begin_us + ROUNDING < request.span[0]
+    if request.kind is FactKind.ABSENT and is_dated_later and not incident.is_planned:
         # A node stops its resources before it leaves, and only its departure is dated.
         statement = statement_of(Phrase("{node} began to leave the cluster", node=request.node), [request])
         return link_of(LinkRole.TRIGGER, Bounds(None, begin_us), statement, [request])

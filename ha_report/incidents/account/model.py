@@ -98,7 +98,8 @@ class IncidentAccount(NamedTuple):
         if not self.course.obstacles:
             return False
         asked = {fact for link in self.links if link.role is LinkRole.TRIGGER for fact in link.statement.facts}
-        return self.fault.link.is_outage or not all(asked.issuperset(each.facts) for each in self.course.obstacles)
+        is_fault = self.fault.link.is_outage or self.fault.link.kind is FactKind.NO_QUORUM
+        return is_fault or not all(asked.issuperset(each.facts) for each in self.course.obstacles)
 
     @property
     def later_causes(self) -> list[tuple[AccountLink, Finding]]:
