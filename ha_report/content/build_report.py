@@ -10,7 +10,6 @@ from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.model.core import NodeState, Source
 from ha_report.cluster.nodes.node_differences import differences_of
 from ha_report.content.chosen_evidence import with_evidence
-from ha_report.content.configuration_table import settings_of
 from ha_report.content.context_lines import line_contexts, with_routine_marked
 from ha_report.content.event_importance import change_rows, event_table_of, quoted_rows
 from ha_report.content.incident_list.entries import incident_entries
@@ -23,7 +22,6 @@ from ha_report.content.summary.told_incident import untold_findings
 from ha_report.copies.replicated import replicated_resources
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
-from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.incidents.their_findings import findings_in
 from ha_report.logs.lines.line_map import in_original_lines
@@ -57,10 +55,12 @@ def build_report(
     `findings` are ranked with the root cause first. `answers` say where each resource may run.
     With `chosen`, it has only the findings of that incident.
     """
+    from ha_report.content.configuration_table import settings_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.content.incident_list.outage_state import with_outage_states  # noqa: PLC0415 - for the page
     from ha_report.content.incident_tabs import other_tabs, tab_periods, with_evidence_for_tabs  # noqa: PLC0415 - a terminal shows none
     from ha_report.content.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.content.ticket_details import ticket_details  # noqa: PLC0415 - a terminal shows none
+    from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window  # noqa: PLC0415 - a terminal shows none
 
     shown = with_evidence_for_tabs(data, with_evidence(data, _shown_findings(data, findings, chosen)))
     report = _base_report(data, shown, version, chosen, all_findings=findings, latest=None)

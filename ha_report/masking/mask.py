@@ -32,7 +32,6 @@ from ha_report.cluster.model.node_system import SystemFacts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.masking.all_files import learn_files
 from ha_report.masking.input_paths import short_names, shortener
-from ha_report.masking.names import learn_names, lines_with_pseudonyms, with_pseudonyms
 from ha_report.masking.service_files import learn_configurations, learn_quoted_processes
 from ha_report.masking.text_fields import TextKind, Texts, TextWalker, encoded
 
@@ -72,6 +71,8 @@ class Mask:
             if self._redactor:
                 _learn_secrets(self._redactor, data, settings)
             if pseudonyms:
+                from ha_report.masking.names import learn_names  # noqa: PLC0415 - only with --anonymize
+
                 learn_names(pseudonyms, data, settings)
 
     def __call__(self, rows: T) -> T:
@@ -87,6 +88,8 @@ class Mask:
             new = _without_secrets(self._redactor, new, walker.lines)
             values = {pair: MASK.decode() for pair in walker.named if _is_secret_pair(*pair)}
         if self._pseudonyms:
+            from ha_report.masking.names import with_pseudonyms  # noqa: PLC0415 - only with --anonymize
+
             new = with_pseudonyms(self._pseudonyms, new)
         changed = {
             text_kind: _replacements(walker.texts[text_kind], old[text_kind], new[text_kind]) for text_kind in old
@@ -104,6 +107,8 @@ class Mask:
         if self._redactor:
             lines = mask_lines(self._redactor, lines)
         if self._pseudonyms:
+            from ha_report.masking.names import lines_with_pseudonyms  # noqa: PLC0415 - only with --anonymize
+
             lines = lines_with_pseudonyms(self._pseudonyms, lines)
         return [line.decode("utf-8", "replace") for line in lines]
 
@@ -119,6 +124,8 @@ class Mask:
                 return None
             lines = masked
         if self._pseudonyms:
+            from ha_report.masking.names import lines_with_pseudonyms  # noqa: PLC0415 - only with --anonymize
+
             self._pseudonyms.learn(name, text)
             lines = lines_with_pseudonyms(self._pseudonyms, lines)
         return [line.decode("utf-8", "replace") for line in lines]

@@ -8,7 +8,6 @@ from operator import sub
 from pathlib import Path
 from typing import NamedTuple
 
-from ha_report.cluster.clocks.changing_zone import ChangingZone
 from ha_report.cluster.time_tolerances import IDLE_LOG, LOG_LINES_APART
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.times import SECOND, instant, named_zone
@@ -130,5 +129,7 @@ def changing_zone(zone: tzinfo, written_offsets_s: set[int], begin_us: int, end_
     for rules in filter(None, chain([zone], map(named_zone, names))):
         offsets_s = {(moment.astimezone(rules).utcoffset() or timedelta(0)).total_seconds() for moment in moments}
         if len(offsets_s) > 1 and (offsets_s == written_offsets_s or not names):
+            from ha_report.cluster.clocks.changing_zone import ChangingZone  # noqa: PLC0415 - twice a year
+
             return ChangingZone(rules, moments[-1])
     return None

@@ -15,7 +15,6 @@ from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import bounds_entry, iso_or_none, source_entry
 from reports.exports.observed_json import observed_entry
-from reports.exports.replication_json import copy_entry, gap_entry
 from reports.text.control_characters import encodable
 from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_times
 
@@ -123,6 +122,8 @@ def document_without_events(report: Report) -> dict[str, Any]:
         "incidents": [incident_entry(entry) for entry in report.incidents],
     }
     if report.copies:
+        from reports.exports.replication_json import copy_entry, gap_entry  # noqa: PLC0415 - only with replication
+
         document["copies"] = [copy_entry(period) for period in report.copies]
         document["replication_gaps"] = [gap_entry(gap) for gap in report.replication_gaps]
     if report.hana_periods:

@@ -84,7 +84,9 @@ class TroubleRoles:
     def _is_amid_outage(self, trouble: Fact) -> bool:
         """Say whether a service was already down.  One that is only unseen may have recovered."""
         down = self._down.overlapping(order_of(trouble), order_of(trouble))
-        return any(order_of(fact) < trouble.span[0] and fact.follows != trouble.id for fact in down)
+        if trouble.detail == "monitor":  # systemd may have logged the exit that it found
+            down = [fact for fact in down if fact.follows != trouble.id]
+        return any(order_of(fact) < trouble.span[0] for fact in down)
 
 
 def silent_nodes(trouble: Fact) -> tuple[str | None, ...]:
