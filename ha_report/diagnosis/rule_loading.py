@@ -66,6 +66,9 @@ NEEDS: Mapping[str, Callable[[ClusterData], object]] = {
     "operations.stopped_services": lambda data: any(map(monitor_found_stopped, failures(data))),
     "operations.timeouts": lambda data: any(failure.timed_out for failure in failures(data)),
     "replication.drbd_connections": drbd_statuses,
+    "replication.drbd_copies": lambda data: (
+        drbd_statuses(data) or events_of(data, "drbd-peer-disk", "drbd-suspended", "drbd-quorum")
+    ),
     "replication.sap_hana": has_hana,
     "replication.stale_replicas": replicated_resources,
 }

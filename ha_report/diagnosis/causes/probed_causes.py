@@ -1,6 +1,6 @@
 """Asks the probes about a trouble's node, and offers what is broken there as causes.
 
-The probes of storage, security modules, units and recorded needs are loaded only for a trouble that can have such a fault.
+Most probes are loaded only for a trouble that can have their kind of fault.
 """
 
 # ruff: noqa: PLC0415
@@ -34,12 +34,6 @@ from ha_report.diagnosis.probes.inquiry import (
     best_faults,
 )
 from ha_report.diagnosis.probes.parameters import misspelt_parameter_faults
-from ha_report.diagnosis.probes.path_faults import path_faults
-from ha_report.diagnosis.probes.ports import connection_faults, port_faults
-from ha_report.diagnosis.probes.processes import (
-    lock_faults,
-    signal_command_faults,
-)
 from ha_report.diagnosis.probes.service_config import setting_faults, stale_value_faults
 from ha_report.diagnosis.probes.software import software_faults
 from ha_report.history.failure_onset import onset_of
@@ -124,6 +118,10 @@ def _cause_of(node: str, said: Sequence[ProgramMessage], fault: Fault, others: M
 def _find_faults(inquiry: Inquiry) -> list[Fault]:
     if inquiry.trouble.lasts is False or not inquiry.data.facts:
         return best_faults(logged_faults(inquiry))
+    from ha_report.diagnosis.probes.path_faults import path_faults
+    from ha_report.diagnosis.probes.ports import connection_faults, port_faults
+    from ha_report.diagnosis.probes.processes import lock_faults
+
     finders = (
         logged_faults,
         misspelt_parameter_faults,
@@ -237,6 +235,8 @@ def _may_be_newer(inquiry: Inquiry, fault: Fault) -> bool:
 
 def logged_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the faults that the logs show, which also works for a trouble that is over."""
+    from ha_report.diagnosis.probes.processes import signal_command_faults
+
     yield from signal_command_faults(inquiry)
     if inquiry.node == inquiry.trouble.node and (storage_events := events_of(inquiry.data, *_STORAGE_EVENT_KINDS)):
         from ha_report.diagnosis.probes.storage import storage_faults

@@ -24,7 +24,6 @@ from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_s
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import open_question_of, title_of_failures, title_of_trouble
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
-from ha_report.diagnosis.impact.untested_repairs import untested_repair_step
 from ha_report.facts.of_failures import failure_ids
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.last_state import resource_location
@@ -333,6 +332,8 @@ def _steps_still_needed(data: ClusterData, failures: list[Failure], steps: tuple
     untried = {failure.node for failure in failures if failure.node} - restarted
     is_repaired = failures[0].operation == "start" and resource_location(data, failures[0].resource).runs
     if is_repaired and restarted and untried:
+        from ha_report.diagnosis.impact.untested_repairs import untested_repair_step  # noqa: PLC0415 - rarely needed
+
         return (untested_repair_step(data, failures[0], set(filter(None, restarted)), untried),)
     needless = (CLEAN_UP, cleanup(data, failures[0].resource, None))
     return tuple(step for step in steps if step not in needless)

@@ -68,12 +68,6 @@ def former_primary(data: ClusterData, resource: str) -> str | None:
     return None if any(copy.node == node for copy in refused_copies(data, resource)) else node
 
 
-def waits_for_failed_start(data: ClusterData, resource: str) -> bool:
-    """Say whether the only current copy could not start.  That failure is then the obstacle, and has the steps."""
-    node = only_current_copy(data, resource)
-    return node is not None and bool(refused_copies(data, resource)) and "start" in _failed_on(data, resource, node)
-
-
 def refusal_finding(data: ClusterData, names: Sequence[str], copy: Copy, draft: Finding) -> Finding:
     """Return the finding that a stale copy may not take over.  `names` are its resource and those that wait for it."""
     resource = names[0]

@@ -10,7 +10,6 @@ from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_order import untimed_first
 from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
 from ha_report.diagnosis.advice.resources import reprobe_command
-from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.causes.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, reason_for_attribute_value
 from ha_report.diagnosis.reason_chain.changes import last_change, last_promotion_us
@@ -153,6 +152,8 @@ def daemon_problem_reasons(data: ClusterData, program: str, since_us: int) -> It
 
 
 def _reason_from_problem(data: ClusterData, problem: DaemonProblem) -> Reason:
+    from ha_report.diagnosis.advice.symptom_steps import expand_steps  # noqa: PLC0415 - rarely needed
+
     names, event = {"node": problem.node or Phrase("this node"), **problem.names}, problem.events[-1]
     steps = tuple(expand_steps(data, problem.symptom.remedy, names))
     return Reason("daemon-problem", Phrase(problem.symptom.title, **names), event.line, file=event.file, steps=steps)

@@ -24,7 +24,6 @@ from ha_report.cluster.nodes.node_network import (
 )
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.diagnosis.advice import networking, reprobe_command, set_parameter, watch
-from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import lasting_outages
@@ -273,6 +272,8 @@ def _next_start_us(data: ClusterData, error: Event) -> int | None:
 
 def _unannounced_finding(data: ClusterData, event: Event, rc: str) -> Finding:
     resource = base_name(event.resource) if event.resource else Phrase("A service")
+    from ha_report.diagnosis.advice.symptom_steps import expand_steps  # noqa: PLC0415 - rarely needed
+
     names = {name: value for name, value in (parameters_of(data, resource) or {}).items() if value}
     switch_steps = (
         Phrase("Switch to a program that works:"),

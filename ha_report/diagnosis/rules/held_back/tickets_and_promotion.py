@@ -21,15 +21,14 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, ResourceState, base_name
 from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
-from ha_report.cluster.operations.folded_failures import failures
+from ha_report.cluster.operations.folded_failures import failures, failures_at
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.states import refused_copies
+from ha_report.copies.states import only_current_copy, refused_copies
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
-from ha_report.diagnosis.findings.promotion_waits import wait_finding, waits_for_failed_start
 from ha_report.diagnosis.findings.state_clauses import (
     despite_running,
     not_started_clause,
@@ -41,6 +40,7 @@ from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_down_now
+from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.status_lines import unclean_nodes
 from ha_report.placement.intended_stops import stopped_as_configured
@@ -67,6 +67,8 @@ def _waiting_agent_findings(data: ClusterData, stopped: list[str]) -> Iterator[F
     if is_blocked_by_lost_quorum(data) or unclean_nodes(data):
         return
     for name, instances in _unpromoted_clones(data).items():
+        from ha_report.diagnosis.findings.promotion_waits import wait_finding  # noqa: PLC0415 - rarely needed
+
         clone = instances[0].parent or name
         dependents = [other for other in stopped if _is_colocated_with_promoted(data, other, clone)]
         if finding := wait_finding(data, name, dependents):
@@ -256,8 +258,17 @@ def _unpromoted_clones(data: ClusterData) -> dict[str, list[ResourceState]]:
         if not any(instance.role in PROMOTED for instance in instances)
         and name not in stopped_as_configured(data)
         and not (replicated_resources(data).get(name) is HANA and refused_copies(data, name))
-        and not waits_for_failed_start(data, name)
+        and not _waits_for_failed_start(data, name)
     }
+
+
+def _waits_for_failed_start(data: ClusterData, resource: str) -> bool:
+    """Say whether the only current copy could not start.  That failure is then the obstacle, and has the steps."""
+    node = only_current_copy(data, resource)
+    if node is None or not refused_copies(data, resource):
+        return False
+    starts = (failure for failure in failures_at(data, resource, node) if failure.operation == "start")
+    return not all(is_cleaned_up(data, failure) for failure in starts)
 
 
 def _shared_name(instance: ResourceState) -> str:
