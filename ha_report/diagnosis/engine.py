@@ -13,7 +13,7 @@ from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.graph import Edge
-from ha_report.diagnosis.claims.link_wording import finish_findings, with_repeats
+from ha_report.diagnosis.claims.link_wording import finish_findings, with_cures, with_repeats
 from ha_report.diagnosis.claims.ranking import Rank, ranks_of
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
@@ -53,6 +53,7 @@ def diagnosis_of(data: ClusterData, chosen: Incident | None = None) -> Diagnosis
     claims = _ClaimGraph(focused)
     claims.run_rules()
     claims.drop_redundant()
+    claims.share_cures()
     claims.explain_the_rest()
     claims.limit_to_window(whole)
     claims.merge_repeats()
@@ -89,6 +90,12 @@ class _ClaimGraph:
         others = {number: finding for number, finding in self._kept.items() if not _is_bug_notice(finding)}
         if has_outage(self._data) and all(finding.claim.topic is Topic.MISSING_DATA for finding in others.values()):
             self._kept = others
+
+    def share_cures(self) -> None:
+        """Give each claim that waits for a failure the cure of the claim that explains it."""
+        for number, finding in self._kept.items():
+            if finding.claim.waits_for:
+                self._kept[number] = with_cures(self._data, finding, self._kept.values())
 
     def explain_the_rest(self) -> None:
         """Run the rules that look at what no claim explains."""

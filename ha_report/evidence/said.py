@@ -195,7 +195,8 @@ def collected_lines(data: ClusterData, trouble: Trouble) -> Iterator[tuple[Evide
         return
     if (end_us := trouble.time_us) is not None:
         begin_us = begin_of_run(data, trouble.failure.first, end_us) if trouble.failure else None
-        period = TimeRange((begin_us or end_us - UNIT_STATUS_BEFORE) - SECOND, end_us + UNIT_STATUS_AFTER)
+        after_us = 0 if trouble.operation == "monitor" else UNIT_STATUS_AFTER  # what follows a monitor is the recovery
+        period = TimeRange((begin_us or end_us - UNIT_STATUS_BEFORE) - SECOND, end_us + after_us)
         tag = re.compile(rf"\s{re.escape(service)}[\w.-]*(?:\[\d+\])?: ")
         for message in service_messages(data, trouble.node, period, lambda _path: False):
             yield from ((line, message) for line in message.quoted_lines if tag.search(line.text))

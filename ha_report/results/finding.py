@@ -82,7 +82,7 @@ class Claim(NamedTuple):
     faulty: str | None = None  # the path, port or other thing that the files show to be the cause
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
     tested: tuple[Tested, ...] = ()
-    quoted: tuple[str, ...] = ()  # the messages that its title has, and that the explanation need not repeat
+    quoted: tuple[str, ...] = ()  # the messages that its cause contains, and that the explanation need not repeat
     over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
     facts: tuple[str, ...] = ()  # ids of the facts that it explains; its title states the first
     still_reported_by: str | None = None  # the daemon that repeats the error until the files end
@@ -101,6 +101,8 @@ class Claim(NamedTuple):
     sequel_to: tuple[str, ...] = ()  # those of them that had long held when its trouble began
     incidents: tuple[int, ...] = ()  # the incidents that it is about, as numbered without a window
     setting: str | None = None  # the name of the option or parameter that it objects to
+    cure: tuple[str, ...] = ()  # the steps without which a clean-up would only repeat its failures
+    waits_for: tuple[str, ...] = ()  # ids of the failures that its remedy cleans up, but another claim explains
 
     @property
     def is_about_future(self) -> bool:

@@ -10,7 +10,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.commands.show import show
 from ha_report.diagnosis import engine
-from ha_report.diagnosis.claims.graph import TESTS
+from ha_report.diagnosis.claims.graph import TESTS, cause_edges
 from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
 from ha_report.diagnosis.trace import trace_of
 from ha_report.facts.of_failures import failure_ids
@@ -256,3 +256,15 @@ def test_of_a_snapshot_alone_what_still_fails_comes_first(tmp_path):
     )
     with data_of(tmp_path) as data:
         assert [finding.resource for finding in findings_of(data)] == ["r_now", "r_old"]
+
+
+@pytest.mark.parametrize(
+    ("incidents", "seconds", "is_linked"),
+    [((1,), 5, True), ((2,), 5, False), ((1,), 7200, True), ((1,), -5, False), ((), 5, True), ((), 7200, False)],
+)
+def test_nearness_links_two_findings_only_if_their_incidents_cannot_decide(failed, incidents, seconds, is_linked):
+    data, _ = failed
+    cause = PLAIN._replace(rule="disk-full", resource=None, claim=Claim(incidents=(1,)))
+    claim = Claim(depth=Depth.FAILURE, incidents=incidents)
+    effect = PLAIN._replace(rule="unexplained", time=NOON + timedelta(seconds=seconds), claim=claim)
+    assert bool([*cause_edges(data, {0: cause, 1: effect})]) == is_linked

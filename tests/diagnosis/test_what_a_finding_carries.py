@@ -13,13 +13,15 @@ from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
 from ha_report.diagnosis.claim_subjects import explained_failures
 from ha_report.diagnosis.engine import findings_of
 from ha_report.evidence.gather import LazyEvidence, evidence_on
-from ha_report.incidents.account.fault import is_about_fault
+from ha_report.incidents.account.fault import fault_finding, is_about_fault
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Basis
 from ha_report.troubles.decided import decided_troubles, trouble_of_finding
 from ha_report.troubles.model import TroubleKind
 from tests.support.cluster_data import data_of
 
+STORED = Path(__file__).parents[1] / "data"
 MORNING = Path(ha_report.__file__).parent / "demo/morning"
 RESULT = "pacemaker-controld[9]: notice: Result of {} operation for ledger on red: {}"
 STARTED, DIED = RESULT.format("start", "ok"), RESULT.format("monitor", "not running")
@@ -221,3 +223,15 @@ def test_an_error_explains_the_absence_of_its_node_only_if_they_began_together(t
         [finding] = [finding for finding in findings_of(data) if finding.rule == "daemon-error"]
         [incident] = incidents_about(data, finding)
         assert is_about_fault(data, incident, finding._replace(time=None)) == is_fault
+
+
+def test_a_pending_start_does_not_explain_the_failed_start_before_it():
+    with data_of(STORED / "recorded/25/in") as data:
+        assert fault_finding(data, incidents_of(data)[0], findings_of(data)).rule == "start-failed"
+
+
+def test_a_crash_is_not_explained_by_the_error_of_the_next_start():
+    with data_of(STORED / "ski_resort/12-tidy-up-crash/in") as data:
+        crash = fault_finding(data, incidents_of(data)[0], findings_of(data))
+    assert (crash.rule, crash.open_question) == ("service-died", WHY_IT_CRASHED)
+    assert not any(part.is_trigger for part in crash.parts)

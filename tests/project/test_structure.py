@@ -170,6 +170,28 @@ def test_a_rule_with_a_conclusion_of_its_own_is_found(call):
     assert [*own_conclusions_in(f"def find(): return {call}")] == ["find"]
 
 
+def revised_decisions_in(source):
+    """Yield the functions that replace what the table decides.  One that returns a `Cause` only builds an offer."""
+    decided = {"cause", "confidence", "details", "basis", "open_question"}
+    for function in (node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.FunctionDef)):
+        if function.returns and ast.unparse(function.returns) in ("Cause", "Cause | None", "Iterator[Cause]"):
+            continue
+        for call in (node for node in ast.walk(function) if isinstance(node, ast.Call)):
+            if getattr(call.func, "attr", None) == "_replace" and decided & {each.arg for each in call.keywords}:
+                yield function.name
+
+
+def test_no_rule_revises_a_decision():
+    paths = [path for path in SOURCES if path.is_relative_to(ROOT / "ha_report/diagnosis/rules")]
+    assert paths
+    assert not {(path.stem, name) for path in paths for name in revised_decisions_in(path.read_text())}
+
+
+@pytest.mark.parametrize("field", ["cause", "confidence", "details", "basis", "open_question"])
+def test_a_rule_that_revises_a_decision_is_found(field):
+    assert [*revised_decisions_in(f"def find() -> Finding: return decided._replace({field}=value)")] == ["find"]
+
+
 def test_no_rule_reads_the_title_of_a_finding():
     paths = (path for path in SOURCES if "diagnosis" in path.parts and {"rules", "findings"} & set(path.parts))
     owners = {owner for path in paths for owner in re.findall(r"([\w\])]+)\.title\b(?! import)", path.read_text())}

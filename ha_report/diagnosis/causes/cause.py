@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.diagnosis.causes.symptom_match import error_class_symptom
-from ha_report.knowledge.confidence import Confidence
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence, weakest
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import LogLevel, clarity_at_level, is_complaint, is_generic_error
@@ -114,6 +114,13 @@ class Cause(NamedTuple):
     evidence: tuple[Evidence, ...] = ()
     references: tuple[str, ...] = ()
     claim: Claim = Claim()
+    is_presumed: bool = False  # the files only suggest the trouble itself, so no cause of it is more than likely
+
+    @property
+    def cure(self) -> tuple[str, ...]:
+        """The steps that remove a fault which the evidence proves."""
+        is_proved = self.basis.names_cause and self.confidence == CERTAIN and not self.rests_on_rule
+        return self.fix if is_proved else ()
 
     @property
     def rests_on_rule(self) -> bool:
@@ -140,6 +147,11 @@ class Decision(NamedTuple):
     def offer(self) -> Cause:
         """The best of the causes that the rule offered."""
         return next(cause for cause in self.considered if cause.kind in OFFERED_BY_RULES)
+
+    @property
+    def confidence(self) -> Confidence:
+        """How sure it is that the trouble occurred, and had this cause."""
+        return weakest(LIKELY, self.cause.confidence) if self.offer.is_presumed else self.cause.confidence
 
     @property
     def ending(self) -> str:

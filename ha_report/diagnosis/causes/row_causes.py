@@ -88,6 +88,8 @@ def row_cause(
         row = row._replace(confidence=LIKELY)
     elif row.longer_timeout_may_help and row.confidence != CERTAIN:
         row = row._replace(confidence=result.confidence)
+    if match.details is not None:
+        row = row._replace(details=match.details)
     return _with_basis(inquiry, match, row), candidates
 
 

@@ -43,6 +43,7 @@ class FoundSymptom(NamedTuple):
     message: str
     is_from_service: bool = False  # the service wrote the message, not its agent
     logged: LogMessage | None = None  # that message, if it was read from the log of a replica
+    details: str | None = None  # what the rule that offers the row knows in place of its general explanation
 
     @property
     def confidence(self) -> str:

@@ -14,11 +14,10 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
-from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.node_paths import path_ancestors
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.time_tolerances import CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.causes.cause import CauseKind
 from ha_report.diagnosis.claim_subjects import (
@@ -28,13 +27,16 @@ from ha_report.diagnosis.claim_subjects import (
     involves_node_loss,
 )
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.all_facts import fact_with_id, facts_of_node
+from ha_report.facts.effects import with_effects
+from ha_report.facts.model import FactKind, order_of
 from ha_report.history.last_state import is_node_up
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.logs.lines.named_things import Message
 from ha_report.results.finding import Basis, Depth, Finding, Topic
 from ha_report.times import microseconds
+from ha_report.troubles.decided import trouble_of_finding
 
 Claims = Mapping[int, Finding]
 
@@ -119,10 +121,9 @@ def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
         return True
     if not any(fnmatchcase(error.rule, pattern) for pattern in causes):
         return False
-    return (
-        not (error.time and message.time)
-        or -CONSEQUENCE_PRECEDES_S <= _seconds_between(error, message) <= CONSEQUENCE_FOLLOWS_S
-    )
+    if not (error.time and message.time):
+        return not _are_of_different_incidents(error, message)
+    return _can_follow(error, message, CONSEQUENCE_PRECEDES_S)
 
 
 def preceding_monitor_edges(data: ClusterData, claims: Claims) -> Iterator[Edge]:
@@ -147,7 +148,7 @@ def preceding_monitor_edges(data: ClusterData, claims: Claims) -> Iterator[Edge]
 def _precedes_with_same_cause(data: ClusterData, monitor: Finding, later: Finding) -> bool:
     is_inherited = any(tested.is_chosen and tested.kind == CauseKind.EARLIER.value for tested in later.claim.tested)
     is_same = _cause_of(data, monitor) is not None and _cause_of(data, monitor) == _cause_of(data, later)
-    return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= CONSEQUENCE_FOLLOWS_S
+    return (is_inherited or is_same) and _can_follow(monitor, later)
 
 
 def _cause_of(data: ClusterData, finding: Finding) -> str | None:
@@ -164,6 +165,24 @@ def _cause_of(data: ClusterData, finding: Finding) -> str | None:
 
 def _messages(finding: Finding) -> list[str]:
     return [part.words for part in finding.parts if part.words]
+
+
+def _are_of_different_incidents(first: Finding, second: Finding) -> bool:
+    own, other = first.claim.incidents, second.claim.incidents
+    return bool(own and other) and set(own).isdisjoint(other)
+
+
+def _can_follow(cause: Finding, effect: Finding, lead_s: float = 0, within_s: float = CONSEQUENCE_FOLLOWS_S) -> bool:
+    """Say whether an effect follows a cause in the same incident.  It may be noticed up to `lead_s` earlier.
+
+    Only if one of them belongs to no incident does `within_s` decide instead.
+    """
+    seconds = _seconds_between(cause, effect)
+    if seconds < -lead_s:
+        return False
+    if cause.claim.incidents and effect.claim.incidents:
+        return not _are_of_different_incidents(cause, effect)
+    return seconds <= within_s
 
 
 def _seconds_between(first: Finding, second: Finding) -> float:
@@ -236,8 +255,7 @@ def _was_broken_then(data: ClusterData, cause: Finding, effect: Finding) -> bool
     if _seconds_between(cause, effect) < 0 and operations and operations <= {None, "stop"}:
         return False
     is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
-    is_near = -CONSEQUENCE_PRECEDES_S <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
-    return cause.resource != effect.resource and is_near and not is_over
+    return cause.resource != effect.resource and _can_follow(cause, effect, CONSEQUENCE_PRECEDES_S) and not is_over
 
 
 def with_outages_of_effects(claims: Claims, causes: Iterable[Edge]) -> dict[int, Finding]:
@@ -270,7 +288,7 @@ def _is_error_on_absent_node(data: ClusterData, cause: Finding, effect: Finding)
     It must precede an event, but a state can have a cause from any time.
     """
     is_state = effect.time is None or effect.claim.depth == Depth.STATE or effect.claim.topic == Topic.HELD_BACK
-    is_in_time = is_state or _seconds_between(cause, effect) >= -CLOCK_SKEW_S
+    is_in_time = is_state or _can_follow(cause, effect, CLOCK_SKEW_S, inf)
     if cause.claim.over_us and (is_state or (effect.time and microseconds(effect.time) > cause.claim.over_us)):
         return False
     return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(data, effect)
@@ -284,28 +302,34 @@ def _is_about_unexplained_resource(data: ClusterData, cause: Finding, effect: Fi
 
 
 def _is_right_after_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    return 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_PRECEDES_S and cause.node in affected_nodes(data, effect)
+    """Say whether the cause hit a node just before its loss.  One incident can have several losses of that node."""
+    is_right_after = _can_follow(cause, effect) and _seconds_between(cause, effect) <= CONSEQUENCE_PRECEDES_S
+    return is_right_after and cause.node in affected_nodes(data, effect)
 
 
 def _led_to_its_fencing(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    is_soon = cause.node == effect.node and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
-    return is_soon and involves_node_loss(data, cause)
+    """Say whether the node's last fencing before the effect followed from the facts of the cause."""
+    if cause.node != effect.node or not (effect.time and _can_follow(cause, effect)):
+        return False
+    latest_us = microseconds(effect.time) + CLOCK_SKEW
+    requests = facts_of_node(data, effect.node, FactKind.FENCING_REQUESTED) if effect.node else []
+    request = next((fact for fact in reversed(requests) if order_of(fact) <= latest_us), None)
+    if request and request.follows and cause.claim.facts:
+        return request in with_effects(data, (fact_with_id(data, fact_id) for fact_id in cause.claim.facts))
+    return involves_node_loss(data, cause)
 
 
 def _is_unexplained_later_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
     is_unexplained = effect.claim.is_cause_unknown and effect.symptom is None and cause.severity == "error"
-    return (
-        is_unexplained
-        and cause.node in affected_nodes(data, effect)
-        and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
-    )
+    return is_unexplained and cause.node in affected_nodes(data, effect) and _can_follow(cause, effect)
 
 
 def _is_storage_after_split_brain(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    if set(cause.evidence).isdisjoint(quotes(data, events_of(data, "drbd-split-brain"))):
+    trouble = trouble_of_finding(data, cause)
+    if not (trouble and any(event.kind == "drbd-split-brain" for event in trouble.reports)):
         return False
     is_storage = effect.resource and agent_type(agent_of(data, effect.resource)) in ("Filesystem", "drbd")
-    is_in_time = not (cause.time and effect.time) or _seconds_between(cause, effect) >= -CLOCK_SKEW_S
+    is_in_time = not (cause.time and effect.time) or _can_follow(cause, effect, CLOCK_SKEW_S, inf)
     return bool(is_storage) and is_in_time and effect.claim.is_cause_unknown
 
 

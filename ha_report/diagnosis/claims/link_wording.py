@@ -1,6 +1,6 @@
 """Turns the ranked claims into finished findings, by adding their causes, their impact and related errors."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from itertools import islice
 from operator import itemgetter
 
@@ -11,7 +11,7 @@ from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.fencing import fencings
 from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
-from ha_report.diagnosis.advice import for_this_cluster
+from ha_report.diagnosis.advice import cleanup, for_this_cluster
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.network_cards import pasted_card_fault
 from ha_report.diagnosis.claim_subjects import explained_failures
@@ -69,6 +69,23 @@ def finish_findings(
             parts=(*findings[0].parts, *islice(_unexplained_errors(data, findings), _MAX_QUOTED))
         )
     return [_finish_finding(data, with_impact(data, with_changes(data, finding))) for finding in findings]
+
+
+def with_cures(data: ClusterData, finding: Finding, claims: Collection[Finding]) -> Finding:
+    """Put the cure that was decided for each awaited failure before the clean-up of that failure."""
+    steps = list(finding.remedy)
+    for fact_id in finding.claim.waits_for:
+        failed = fact_with_id(data, fact_id)
+        cure = next((other.claim.cure for other in claims if fact_id in other.claim.failures), ())
+        command = cleanup(data, str(failed.resource), failed.node)
+        if command not in steps:
+            continue
+        index = steps.index(command) - 1  # its sentence precedes it
+        if cleanup(data, str(failed.resource), None) in cure:
+            del steps[index : index + 2]
+        if not set(cure) <= set(steps):
+            steps[index:index] = cure
+    return finding._replace(remedy=tuple(steps))
 
 
 def with_repeats(

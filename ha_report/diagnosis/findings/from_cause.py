@@ -28,6 +28,7 @@ from ha_report.wording.phrases import listed
 
 _MAX_OTHER_FAULTS = 3  # sentences
 _MAX_NODES = 3  # nodes whose lines are quoted
+_TIMED_OUT = "Timed Out"  # the status that Pacemaker also records as an exit reason
 _NO_FRAME = FindingFrame()
 
 
@@ -111,7 +112,7 @@ def completed(
             words = Phrase("the reason is not known")
         if words:
             tested.append(Tested(other.kind.value, shown_confidence(other.confidence), words, is_chosen=other is cause))
-    claim = claim_on(data, decision.trouble, draft.claim)._replace(basis=cause.basis, tested=tuple(tested))
+    claim = claim_on(data, decision.trouble, draft.claim)
     parts, verify = draft.parts, draft.verify
     if not cause.rests_on_rule:
         messages = (peer.row.message.source for peer in peers if peer.row and peer.row.message)
@@ -127,18 +128,48 @@ def completed(
             symptom=symptom.id, references=(f"{symptom.id}: {symptom.versions}", *symptom.references)
         )
     parts = (*quotations, *parts, *_supporting_parts(decision), *_uncollected_files_note(data, decision))
-    quoted = tuple(part.words for part in parts if part.words and is_mentioned(part.words, title))
     return draft._replace(
         title=title,
-        confidence=cause.confidence,
+        confidence=decision.confidence,
         cause=cause.details,
         open_question=open_question_of(decision, names_change=bool(frame.occasion)),
         parts=parts,
         evidence=tuple(evidence),
         remedy=remedy_for(data, decision, frame, draft, peers),
         verify=verify,
-        claim=claim._replace(quoted=quoted),
+        claim=claim._replace(
+            basis=cause.basis, tested=tuple(tested), cure=cause.cure, quoted=_messages_in_cause(decision, parts)
+        ),
     )
+
+
+def _messages_in_cause(decision: Decision, parts: Sequence[Part]) -> tuple[str, ...]:
+    """Return the messages that add nothing to the cause's quotation and to the values that it was built from."""
+    messages = [part.words for part in parts if part.words]
+    if not messages:
+        return ()
+    cause, trouble = decision.cause, decision.trouble
+    values = [
+        trouble.resource,
+        trouble.node or "",
+        trouble.operation or "",
+        *_values_in(cause.headline or cause.clause),
+    ]
+    if trouble.timed_out:
+        values.append(_TIMED_OUT)
+    if cause.quotation and not cause.headline:
+        values.append(cause.quotation.words)
+    return tuple(message for message in messages if is_mentioned(message, *values))
+
+
+def _values_in(text: object) -> Iterator[str]:
+    """Yield the values that fill the placeholders of a phrase, without any of its wording."""
+    if not isinstance(text, Phrase):
+        yield str(text)
+        return
+    used = (value for name, value in text.words.items() if f"{{{name}" in (text.template or ""))
+    for value in (*text.parts, *used):
+        yield from _values_in(value)
 
 
 def _quotations(data: ClusterData, decision: Decision, peers: Sequence[Decision]) -> Iterator[Part]:

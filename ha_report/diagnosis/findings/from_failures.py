@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from functools import partial
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
@@ -43,6 +44,11 @@ _MAX_EVIDENCE_LINES = 12
 _AGENT_LINES = 3  # quoted for each failure
 
 
+class _Investigation(NamedTuple):
+    findings: list[Finding]
+    causes: list[Hashable]  # a key for the cause of each
+
+
 def related_failures(
     data: ClusterData, is_relevant: Callable[[Failure], bool], *, whole: bool = False
 ) -> Iterator[list[Failure]]:
@@ -79,7 +85,7 @@ def findings_on(
     for group, first in reusable:
         yield _repeat_finding(data, group, first, consequences_of(group))
     if not reusable:
-        yield from _investigate_failures(data, failures, conclude, consequences_of)
+        yield from _investigated_once(data, failures, conclude, consequences_of).findings
 
 
 def _reusable_findings(
@@ -117,19 +123,26 @@ def _reusable_finding(
     if not all(failure in ends_of for failure in failures):
         return None
     ends = tuple(tuple(dict.fromkeys(end)) for end in zip(*(ends_of[failure] for failure in failures), strict=True))
-    cache, key = _series_findings_cache(data), (conclude.func, *conclude.keywords.items(), ends)
+    first, latest = (_investigated_once(data, end, conclude, consequences_of) for end in ends)
+    return first.findings[0] if len(first.findings) == 1 and first.causes == latest.causes else None
+
+
+def _investigated_once(
+    data: ClusterData,
+    failures: Sequence[Failure],
+    conclude: partial[Cause],
+    consequences_of: Callable[[list[Failure]], Iterable[Failure]],
+) -> _Investigation:
+    """Return what a rule finds on failures.  The ends of a series are asked for by each failure between them."""
+    cache, key = _investigations(data), (conclude.func, *conclude.keywords.items(), *failures)
     if key not in cache:
-        cache[key] = [
-            finding for end in ends for finding in _investigate_failures(data, [*end], conclude, consequences_of)
-        ]
-    findings = cache[key]
-    have_one_cause = len({(finding.confidence, cause_key(finding)) for finding in findings}) == 1
-    return findings[0] if have_one_cause and len(findings) == len(ends) else None
+        findings = [*_investigate_failures(data, [*failures], conclude, consequences_of)]
+        cache[key] = _Investigation(findings, [(finding.confidence, cause_key(finding)) for finding in findings])
+    return cache[key]
 
 
 @per_cluster
-def _series_findings_cache(_data: ClusterData) -> dict[Hashable, list[Finding]]:
-    """Return the cache of each rule's findings for the first and the latest failure of a series."""
+def _investigations(_data: ClusterData) -> dict[Hashable, _Investigation]:
     return {}
 
 
@@ -326,12 +339,12 @@ def _steps_still_needed(data: ClusterData, failures: list[Failure], steps: tuple
     """Return the steps that still apply, given that the resource may have been deleted, restarted or cleaned up."""
     if history_of(data).disabled_or_removed(failures[0].resource) == REMOVED:
         return ()
-    if cleanup_commands(data, failures):
+    if not all(is_cleaned_up(data, failure) for failure in failures):
         return steps
-    restarted = {failure.node for failure in failures if not from_failures.trouble_of_failure(data, failure).lasts}
-    untried = {failure.node for failure in failures if failure.node} - restarted
-    is_repaired = failures[0].operation == "start" and resource_location(data, failures[0].resource).runs
-    if is_repaired and restarted and untried:
+    starts = failures if failures[0].operation == "start" else []
+    restarted = {failure.node for failure in starts if not from_failures.trouble_of_failure(data, failure).lasts}
+    untried = {failure.node for failure in starts if failure.node} - restarted
+    if restarted and untried and resource_location(data, failures[0].resource).runs:
         from ha_report.diagnosis.impact.untested_repairs import untested_repair_step  # noqa: PLC0415 - rarely needed
 
         return (untested_repair_step(data, failures[0], set(filter(None, restarted)), untried),)

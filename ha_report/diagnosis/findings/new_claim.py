@@ -5,10 +5,12 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.model import Incident
 from ha_report.results.finding import Claim
 from ha_report.troubles.decided import decided_troubles
 from ha_report.troubles.model import Trouble
 
+_OBSTACLES = (FactKind.ABSENT, FactKind.BANNED, FactKind.PING_LOST)
 _FAILURE_PREFIX = f"{FactKind.FAILED.value}-"
 
 
@@ -39,7 +41,17 @@ def incident_numbers_by_fact(data: ClusterData) -> dict[str, list[int]]:
     """Map the id of each fact to the incidents that contain it."""
     numbers: dict[str, list[int]] = {}
     for number, incident in enumerate(incidents_of(data), 1):
-        request = None if incident.troubles else incident.request  # if nothing failed, it is the fault
-        for fact in filter(None, (request, *incident.facts)):
+        for fact in filter(None, (_request_at_fault(incident), *incident.facts)):
             numbers.setdefault(fact.id, []).append(number)
     return numbers
+
+
+def _request_at_fault(incident: Incident) -> Fact | None:
+    """Return the request of an incident in which nothing failed.  An obstacle whose end set it off is not its fault."""
+    request, begin_us = incident.request, incident.begin.time_us
+    if incident.troubles or request is None:
+        return None
+    if request.kind in _OBSTACLES and request.end and begin_us is not None:
+        is_end_nearer = abs(request.span[1] - begin_us) < abs(order_of(request) - begin_us)
+        return None if is_end_nearer else request
+    return request

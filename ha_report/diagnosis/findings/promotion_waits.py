@@ -28,15 +28,14 @@ from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.reason_chain.obstacles import promotion_obstacles
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind
+from ha_report.facts.of_failures import failure_ids
 from ha_report.history.last_state import is_node_up
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.status_lines import status_lines_with_marks
 from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.translation import Phrase
-from ha_report.troubles.from_failures import trouble_of_failure
 from ha_report.troubles.from_replicas import trouble_of_replica
-from ha_report.troubles.model import Trouble
 from ha_report.wording.copy_sentences import copy_label
 from ha_report.wording.phrases import listed
 
@@ -58,6 +57,7 @@ def wait_finding(data: ClusterData, resource: str, dependents: Sequence[str]) ->
         parts=tuple(_lag_parts(data, copy, lag)),
         evidence=copy_proof(data, copy),
         remedy=(*_steps_to_bring_back(data, resource, former), warning, *_steps_to_follow(copy, lag)),
+        claim=Claim(waits_for=_recorded_failure(data, resource, former)),
     )
     return refusal_finding(data, [resource, *dependents], copy, draft)
 
@@ -106,6 +106,7 @@ def _bootstrap_finding(data: ClusterData, names: Sequence[str], nodes: Sequence[
     draft = Finding(
         evidence=status_lines_with_marks(data, "", GALERA.position.format(resource)),
         remedy=tuple(chain(*dict.fromkeys(tuple(_steps_to_bring_back(data, resource, node)) for node in nodes))),
+        claim=Claim(waits_for=tuple(chain(*(_recorded_failure(data, resource, node) for node in nodes)))),
     )
     return _unpromoted_finding(data, names, None, draft, offer)
 
@@ -118,7 +119,7 @@ def _unpromoted_finding(
     trouble = trouble_of_refusal(data, names, node=node, time_us=since_us or None)
     draft = draft._replace(
         verify=(Phrase("Check that one instance is promoted:"), watch_attributes(data)),
-        claim=Claim(resources=tuple(names)),
+        claim=Claim(resources=tuple(names), waits_for=draft.claim.waits_for),
     )
     return decided_finding(data, trouble, draft, offer)
 
@@ -133,10 +134,8 @@ def _steps_to_bring_back(data: ClusterData, resource: str, node: str) -> Iterato
     if any(row.name == node and "standby" in (row.state or "") for row in data.nodes):
         steps.append(Phrase("Take {node} out of standby when it is ready:", node=node))
         steps += node_command(data, "unstandby", node)
-    if _failed_on(data, resource, node):
-        steps += _cure(data, trouble_of_failure(data, failures_at(data, resource, node)[-1]))
-        if cleanup(data, resource, None) not in steps:
-            steps += CLEAN_UP, cleanup(data, resource, node)
+    if _recorded_failure(data, resource, node):
+        steps += CLEAN_UP, cleanup(data, resource, node)
     if not steps and (blocking := promotion_obstacles(data, resource)):
         steps += blocking.remedy(data)
     if replicated_resources(data)[resource] is PGSQL and only_current_copy(data, resource) == node:
@@ -144,21 +143,11 @@ def _steps_to_bring_back(data: ClusterData, resource: str, node: str) -> Iterato
     yield from steps
 
 
-def _stated_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
-    cause = cause_from_evidence(data, trouble)
-    return cause if cause.basis.names_cause and cause.confidence == CERTAIN else None
-
-
-def _cure(data: ClusterData, trouble: Trouble) -> tuple[str, ...]:
-    """Return the steps without which a clean-up would only repeat the failure."""
-    cause = _stated_cause(data, trouble)
-    return cause.fix if cause else ()
-
-
 def _lag_cause(data: ClusterData, resource: str, copy: Copy) -> Cause | None:
     if not copy.since_us:
         return None
-    return _stated_cause(data, trouble_of_replica(data, resource, copy.node, copy.since_us, lasts=False))
+    cause = cause_from_evidence(data, trouble_of_replica(data, resource, copy.node, copy.since_us, lasts=False))
+    return cause if cause.basis.names_cause and cause.confidence == CERTAIN else None
 
 
 def _steps_to_follow(copy: Copy, cause: Cause | None) -> Iterator[str]:
@@ -178,6 +167,7 @@ def _lag_parts(data: ClusterData, copy: Copy, cause: Cause | None) -> Iterator[P
         yield Part(Aspect.CAUSE, sentence, quotes(data, [cause.message.source] if cause.message else cause.sources))
 
 
-def _failed_on(data: ClusterData, resource: str, node: str) -> set[str]:
-    """Return the operations whose failures the cluster still records."""
-    return {failure.operation for failure in failures_at(data, resource, node) if not is_cleaned_up(data, failure)}
+def _recorded_failure(data: ClusterData, resource: str, node: str) -> tuple[str, ...]:
+    """Return the id of the last failure on a node that the cluster still records, if there is one."""
+    recorded = [failure for failure in failures_at(data, resource, node) if not is_cleaned_up(data, failure)]
+    return failure_ids(data, recorded[-1:])

@@ -100,6 +100,8 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
         return False
     if explained:
         return onset[0].kind is not FactKind.FAILED and all(map(is_fencing, explained))
+    if onset[0].kind is FactKind.FAILED and finding.resource and finding.claim.lacks_cause:
+        return False  # it only tells how the resource fared after the failure
     placing = (fact_id for fact_id in finding.claim.placed_by if fact_id not in finding.claim.sequel_to)
     return not _opening_facts(data, incident.number).isdisjoint(placing)
 

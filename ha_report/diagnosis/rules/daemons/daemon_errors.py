@@ -88,8 +88,8 @@ def _finding_by_membership(data: ClusterData, problem: DaemonProblem) -> Finding
             state=online_clause(data, member.node),
             **words,
         )
-        finding = _finding(data, problem, FindingFrame(lambda _clause: title))
-        return finding._replace(severity="notice", cause="", remedy=(), verify=())
+        finding = _finding(data, problem, FindingFrame(lambda _clause: title), details="")
+        return finding._replace(severity="notice", remedy=(), verify=())
     is_back = problem.last_us is not None and is_later(member.begin_us, problem.last_us)
     return _finding(data, problem, FindingFrame(), member.begin_us if is_back else None)
 
@@ -105,12 +105,19 @@ def _is_explained_by_other_rule(data: ClusterData, resource: str | None) -> bool
     )
 
 
-def _finding(data: ClusterData, problem: DaemonProblem, frame: FindingFrame, over_us: int | None = None) -> Finding:
+def _finding(
+    data: ClusterData,
+    problem: DaemonProblem,
+    frame: FindingFrame,
+    over_us: int | None = None,
+    *,
+    details: str | None = None,
+) -> Finding:
     symptom, first = problem.symptom, problem.events[0]
     node = problem.node or Phrase("this node")
     names = {"node": node, "writer": first.program or ""}
     names |= problem.names
-    symptom_match = FoundSymptom(symptom, problem.names, agent_known=True, message=first.text)
+    symptom_match = FoundSymptom(symptom, problem.names, agent_known=True, message=first.text, details=details)
     proof = (*problem.events[:_MAX_QUOTED], problem.events[-1], *problem.consequences[:_MAX_QUOTED], problem.restarted)
     evidence = quotes(data, proof)
     if watchdog := _watchdog_clause_and_line(data, problem):

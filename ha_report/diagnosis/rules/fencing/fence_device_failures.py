@@ -221,7 +221,7 @@ def _agent_error_findings(
     confirm = tuple(confirm_off(data, target)) if target else ()
     error = device_error(trouble)
     deciding = [event for event in trouble.reports if error and error.removesuffix("...") in event.text][:1]
-    offer = Cause(kind=CauseKind.RULE, basis=Basis.STATED, confidence=LIKELY, clause=title_for(error))
+    offer = Cause(kind=CauseKind.RULE, basis=Basis.STATED, confidence=LIKELY, clause=title_for(error), is_presumed=True)
     draft = Finding(
         severity="warning" if has_operation_results else "error",
         parts=tuple(_unknown_result_parts(data, target)),
@@ -232,9 +232,7 @@ def _agent_error_findings(
         remedy=(*device_repair_steps(data, device, target), *confirm),
         verify=(fence_devices_now(data), watch(data)),
     )
-    yield decided_finding(data, trouble, draft, offer, frame=device_frame(data, trouble, title_for, confirm))._replace(
-        confidence=LIKELY
-    )
+    yield decided_finding(data, trouble, draft, offer, frame=device_frame(data, trouble, title_for, confirm))
 
 
 def _error_title(data: ClusterData, device: str | None, program: str | None) -> str:

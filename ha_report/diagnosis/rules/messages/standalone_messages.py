@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import collected_nodes, configurations
 from ha_report.cluster.event_lookups import cluster_events, events_of, quotes
-from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.ended_units import is_about_other_unit
 from ha_report.cluster.nodes.fencing import fencing_succeeded
 from ha_report.diagnosis.advice import clear_bans
@@ -39,7 +39,6 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
 from ha_report.troubles.model import TroubleKind
-from ha_report.wording.fencing_reasons import reason_for_fencing
 from ha_report.wording.phrases import listed
 
 _MAX_QUOTED = 4
@@ -80,14 +79,16 @@ def lone_report(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Find
 
 def _finding_with_reason(data: ClusterData, symptom: Symptom, events: list[Event]) -> Finding:
     """Return the finding on a message.  If the log gives the reason for a fencing, that replaces the possible ones."""
+    from ha_report.wording.fencing_reasons import reason_for_fencing  # noqa: PLC0415 - rarely needed
+
     event = events[0]
     is_plain = event.kind == "fencing-scheduled" or (fencing_succeeded(event) and event.node != event.writer)
     if not is_plain or (stated := reason_for_fencing(data, event)) is None:
         return _finding(data, symptom, events, FindingFrame())
     reason, line = stated
     frame = FindingFrame(lambda clause: Phrase("{title}: {why}", title=clause, why=reason.clause))
-    finding = _finding(data, symptom, events, frame)
-    return finding._replace(cause="", evidence=(*quotes(data, [line]), *finding.evidence), remedy=(reason.step,))
+    finding = _finding(data, symptom, events, frame, details="")
+    return finding._replace(evidence=(*quotes(data, [line]), *finding.evidence), remedy=(reason.step,))
 
 
 def finding_for_message(data: ClusterData, event: Event) -> Finding | None:
@@ -129,7 +130,9 @@ def _matches_symptom(symptom: Symptom, event: Event) -> bool:
     return symptom.succeeded is None or fencing_succeeded(event) == symptom.succeeded
 
 
-def _finding(data: ClusterData, symptom: Symptom, events: list[Event], frame: FindingFrame) -> Finding:
+def _finding(
+    data: ClusterData, symptom: Symptom, events: list[Event], frame: FindingFrame, *, details: str | None = None
+) -> Finding:
     event = events[0]._replace(node=None) if is_about_unnamed_dc(events[0]) else events[0]
     names = {name: str(value) for name in _PLACEHOLDER_FIELDS if (value := getattr(event, name))}
     offer = Cause(kind=CauseKind.RULE, basis=Basis.NONE, confidence=LIKELY, clause="")
@@ -145,35 +148,24 @@ def _finding(data: ClusterData, symptom: Symptom, events: list[Event], frame: Fi
     else:
         context = facts_made_from(data, events) or open_fencing(data, event.node, event.time_us)
     trouble = from_failures.trouble_of_reports(data, TroubleKind.MESSAGE, events[:_MAX_QUOTED], names, context=context)
-    match = FoundSymptom(symptom, {}, agent_known=False, message=event.text)
-    finding = decided_finding(data, trouble, draft, offer, frame=frame, match=match)
-    if symptom.event == "cannot-run":
-        return _with_leftover_constraints(data, finding)
-    return finding
-
-
-def _with_leftover_constraints(data: ClusterData, finding: Finding) -> Finding:
-    """Add any constraints left by a move or ban of the resource that appear in the pasted text."""
-    if finding.resource is None:
-        return finding
-    lines = [line for text in pasted_text(data).values() for line in text]
-    lines_by_constraint = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
-    leftovers = {name: line for name, line in lines_by_constraint.items() if _is_constraint_of(name, finding.resource)}
-    if not leftovers:
-        return finding
-    return finding._replace(
-        cause=Phrase(
+    if event.kind == "cannot-run" and event.resource and (leftovers := _leftover_constraints(data, event.resource)):
+        details = Phrase(
             "A command that moved or banned it left a constraint behind: {names}. Such a constraint stays in effect"
             " until it is removed.",
             names=listed(leftovers),
-        ),
-        evidence=(*finding.evidence, *leftovers.values()),
-        remedy=(
-            Phrase("Remove the constraint that the move left behind. The cluster may then move the resource:"),
-            clear_bans(data, finding.resource),
-            *finding.remedy,
-        ),
-    )
+        )
+        step = Phrase("Remove the constraint that the move left behind. The cluster may then move the resource:")
+        frame = frame._replace(before=(step, clear_bans(data, event.resource)))
+        draft = draft._replace(evidence=(*draft.evidence, *leftovers.values()))
+    match = FoundSymptom(symptom, {}, agent_known=False, message=event.text, details=details)
+    return decided_finding(data, trouble, draft, offer, frame=frame, match=match)
+
+
+def _leftover_constraints(data: ClusterData, resource: str) -> dict[str, Evidence]:
+    """Return the pasted lines with constraints that a move or ban of the resource left behind, by id."""
+    lines = [line for text in pasted_text(data).values() for line in text]
+    lines_by_constraint = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
+    return {name: line for name, line in lines_by_constraint.items() if _is_constraint_of(name, resource)}
 
 
 def _is_constraint_of(constraint: str, resource: str) -> bool:

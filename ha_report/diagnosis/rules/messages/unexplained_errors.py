@@ -82,9 +82,7 @@ def unexplained_errors(data: ClusterData, findings: Sequence[Finding]) -> Iterat
     if error_groups:
         event = error_groups[0].first.event
         if event and len(error_groups) == 1 and (known := finding_for_message(data, event)):
-            # It still ranks as a quotation.
-            claim = known.claim._replace(depth=Depth.QUOTATION, basis=Basis.QUOTED)
-            yield known._replace(symptom=None, open_question=None, claim=claim)
+            yield known._replace(claim=known.claim._replace(depth=Depth.QUOTATION))  # it ranks as a quotation
         else:
             yield _finding(data, error_groups)
     elif not findings and (harmless := _selected_harmless_errors(data)):

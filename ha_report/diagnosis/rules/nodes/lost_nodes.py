@@ -127,7 +127,7 @@ def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
     finding = decided_finding(data, trouble, draft, offer, frame=frame)
     if suspect:
         finding = finding._replace(parts=(*finding.parts, *suspect.parts), remedy=(*suspect.steps, *finding.remedy))
-    return finding if _is_unclean(episode) else finding._replace(confidence=LIKELY)
+    return finding
 
 
 def _offer(data: ClusterData, episode: Episode, *, has_suspect: bool) -> Cause:
@@ -142,6 +142,7 @@ def _offer(data: ClusterData, episode: Episode, *, has_suspect: bool) -> Cause:
         basis=Basis.STATED if has_left and not _is_unclean(episode) else Basis.NONE,
         confidence=CAUSE_UNKNOWN if _is_unclean(episode) else LIKELY,
         clause=clause,
+        is_presumed=not _is_unclean(episode),
         open_question=WHO_STOPPED_IT if _orderly_leave(data, episode) else None,
     )
 
