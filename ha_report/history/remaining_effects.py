@@ -54,6 +54,7 @@ def may_still_run(data: ClusterData, failure: Failure) -> bool:
     return failure.node not in (*location.running, *location.stopped)
 
 
+@per_cluster
 def is_cleaned_up(data: ClusterData, failure: Failure) -> bool:
     """Say whether the cluster no longer has a record of a failure, which therefore bans nothing and needs no clean-up."""
     if history_of(data).disabled_or_removed(failure.resource) == REMOVED:

@@ -10,6 +10,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.commands.show import show
 from ha_report.diagnosis import engine
+from ha_report.diagnosis.advice import CLEAN_UP, cleanup
 from ha_report.diagnosis.claims.graph import TESTS, cause_edges
 from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
 from ha_report.diagnosis.trace import trace_of
@@ -268,3 +269,13 @@ def test_nearness_links_two_findings_only_if_their_incidents_cannot_decide(faile
     claim = Claim(depth=Depth.FAILURE, incidents=incidents)
     effect = PLAIN._replace(rule="unexplained", time=NOON + timedelta(seconds=seconds), claim=claim)
     assert bool([*cause_edges(data, {0: cause, 1: effect})]) == is_linked
+
+
+def test_a_claim_that_waits_for_a_failure_takes_the_cure_of_the_winning_claim(monkeypatch, failed):
+    data, claim = failed
+    steps = CLEAN_UP, cleanup(data, failures(data)[0].resource, failures(data)[0].node)
+    waiting = PLAIN._replace(rule="start-refused", remedy=steps, claim=Claim(waits_for=claim.failures))
+    loser = PLAIN._replace(claim=claim._replace(cure=("Guess.",)))
+    winner = PLAIN._replace(confidence="certain", claim=claim._replace(cure=("Mend it.",)))
+    remedies = {each.rule: each.remedy for each in diagnosed_with(monkeypatch, data, waiting, loser, winner)}
+    assert remedies["start-refused"] == ("Mend it.", *steps)

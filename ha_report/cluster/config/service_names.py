@@ -66,6 +66,7 @@ def programs_of(agent: str | None) -> list[str]:
     return [name, *_PROGRAMS_OF_UNITS.get(name, ())]
 
 
+@per_cluster
 def service_names(data: ClusterData, resource: str, agent: str | None, operation: str | None = None) -> frozenset[str]:
     """Return the log tags that a service may use, from its agent, resource name, parameters and unit."""
     values = dict(parameters_of(data, resource) or {}).values()

@@ -43,6 +43,7 @@ _AMOUNT = lazy_compile(r"([\d.]+)([a-z]*)")
 _UNITS_MS = {"": 1000, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 
 
+@per_cluster
 def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
     """Return the period of the first failed run; for a recurring monitor, since the previous run, start or promotion."""
     if (end_us := failure.time_us) is None:

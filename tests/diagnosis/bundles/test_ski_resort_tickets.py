@@ -40,10 +40,14 @@ def test_the_agent_of_an_earlier_incident_does_not_stand_under_a_lost_node(ticke
 
 
 @pytest.mark.parametrize(
-    ("case", "command"), [("stopped-by-hand-masked", "systemctl stop"), ("tidy-up-crash", "mv /etc/ski/liftgate.csv")]
+    ("case", "label", "command"),
+    [
+        ("stopped-by-hand-masked", "Trigger:", "systemctl stop"),
+        ("tidy-up-crash", "What changed:", "mv /etc/ski/liftgate.csv"),
+    ],
 )
-def test_a_service_that_started_before_the_logs_has_a_trigger(ticket, case, command):
-    assert any("Trigger:" in line and command in line for line in ticket(case).splitlines())
+def test_a_service_that_started_before_the_logs_has_a_trigger(ticket, case, label, command):
+    assert any(label in line and command in line for line in ticket(case).splitlines())
 
 
 def test_nodes_that_are_set_up_alike_do_not_differ(ticket):
