@@ -26,7 +26,7 @@ from ha_report.placement.reasons.reason import (
     without_dependencies,
 )
 from ha_report.translation import Phrase
-from ha_report.wording.statements import Statement, describe_start, statement_of
+from ha_report.wording.statements import Statement, describe_start, describe_state, statement_of
 from ha_report.wording.times import time_formatter
 
 _MAX_REASONS = 4
@@ -37,7 +37,7 @@ _Span = tuple[int, int]
 def why_nowhere(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[Statement]:
     """Return what kept a service off every node in the middle of `span`; nothing if that is not known for each."""
     if obstacles := obstacles_during(data, outage, span):
-        return [_obstacle_statement(data, fact) for fact in obstacles[:_MAX_REASONS]]
+        return [_obstacle_statement(data, fact, outage) for fact in obstacles[:_MAX_REASONS]]
     return list(_reasons_of_scheduler(data, outage, span))[:_MAX_REASONS]
 
 
@@ -77,7 +77,10 @@ def _down_at(outage: ServiceOutage, time_us: int) -> list[Fact]:
     return [fact for fact in outage.facts if fact.span[0] <= time_us <= fact.span[1]]
 
 
-def _obstacle_statement(data: ClusterData, fact: Fact) -> Statement:
+def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) -> Statement:
+    is_undated_mode = fact.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) and fact.begin.earliest_us is None
+    if is_undated_mode and outage.end is None and (state := describe_state([fact], None)):
+        return state
     if fact.kind is FactKind.ABSENT:
         return statement_of(Phrase("{node} was out of the cluster", node=fact.node), [fact])
     if fact.kind is FactKind.BANNED and fact.how == "failures":
