@@ -109,6 +109,7 @@ def read_cluster_data(
             readings.notes += _unopened_notes(source)
             problems += source.problems
         manifests = list(_manifests(readings))
+        readings.caveats += _uncollected_caveats(manifests, readings)
         problems += _record_absent_files(manifests, readings)
         readings.notes += _truncation_notes(readings)
         problems += _record_changed_files(manifests, readings)
@@ -247,6 +248,14 @@ def _manifests(readings: Readings) -> Iterator[_BundleContents]:
         present = {entry.path.removeprefix(folder): entry for entry in readings.inputs if entry.path.startswith(folder)}
         with suppress(bundle_format.NotABundle):
             yield file, bundle_format.load(readings.paths[file].parent), present
+
+
+def _uncollected_caveats(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:
+    """Name the nodes from which a collection got nothing, unless another source has their files."""
+    nodes = [node for _, manifest, _ in manifests for node in manifest.nodes]
+    unreachable = {node.name for node in nodes if node.state == bundle_format.UNREACHABLE}
+    if missing := sorted(unreachable.difference(entry.node for entry in readings.inputs)):
+        yield Phrase("the files of {nodes} are missing: they could not be collected", nodes=first_names(missing))
 
 
 def _record_absent_files(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:

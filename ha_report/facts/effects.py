@@ -20,6 +20,7 @@ from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.of_fencing import request_facts, result_facts
 from ha_report.history.absences import Onset
 from ha_report.history.model import PeriodCause
+from ha_report.history.stop_causes import shutdown_request_us, was_decided_before
 from ha_report.history.waiting_resources import waiting_for
 
 OUTAGES = (FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
@@ -122,7 +123,9 @@ def _effects_of_absence(data: ClusterData, absence: Fact) -> Iterator[Fact]:
     if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
         stopped = _outages_begun_between(data, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
         last_stops = {outage.resource: outage for outage in stopped if outage.node == absence.node}
-        yield from (outage for outage in last_stops.values() if outage.how == PeriodCause.REQUEST.value)
+        requested = (outage for outage in last_stops.values() if outage.how == PeriodCause.REQUEST.value)
+        asked_us = shutdown_request_us(data, str(absence.node), absence.time_us)
+        yield from (each for each in requested if not was_decided_before(data, each.resource, order_of(each), asked_us))
 
 
 def _effects_of_request(data: ClusterData, request: Fact) -> Iterator[Fact]:

@@ -1,11 +1,11 @@
 """Facts on what kept a resource off a node, or kept the cluster from acting on it."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from ha_report.cluster.changes.model import ADDED, CONSTRAINT, DELETED
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import MINUS_INFINITY, constraints, is_for_promoted_role
-from ha_report.cluster.config.lookups import FALSE, configurations, primitives_in
+from ha_report.cluster.config.lookups import FALSE, TRUE, configurations, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source, base_name
@@ -106,20 +106,34 @@ def _is_real_hold(span: Span, status_files: set[str]) -> bool:
 
 
 def _unmanaged_holds(data: ClusterData) -> Iterator[Fact]:
-    by_key: dict[str, list[SwitchObservation]] = {}
-    for subject, changes in changes_of_setting(data, "meta is-managed").items():
-        for name in primitives_in(data, subject):
-            by_key.setdefault(name, []).extend(switches_in_changes(changes, FALSE))
+    """Yield when is-managed=false or its own maintenance mode took a resource out of the cluster's hands."""
+    by_key = _switches_by_resource(data, "meta is-managed", FALSE)
+    maintenances = list(_unmanaged_facts(_switches_by_resource(data, "meta maintenance", TRUE)))
+    in_maintenance = {fact.resource for fact in maintenances if fact.lasts}
     status = last_status(data)
     is_cluster_in_maintenance = any(period.end is None for period in cluster_maintenance(data))
     maintenance_nodes = {node.name for node in data.nodes if node.is_in_maintenance}
     if status and (not is_cluster_in_maintenance):
         for row in status.snapshot.resources:
-            if row.managed is False and not (row.failed or row.blocked or row.node in maintenance_nodes):
+            is_explained = row.node in maintenance_nodes or base_name(row.id) in in_maintenance
+            if row.managed is False and not (row.failed or row.blocked or is_explained):
                 by_key.setdefault(base_name(row.id), []).append(
                     switch_in_status(status.time_us, status.source, is_on=True)
                 )
-    for name, observations in by_key.items():
+    yield from maintenances
+    yield from _unmanaged_facts(by_key)
+
+
+def _switches_by_resource(data: ClusterData, setting: str, on: Collection[str]) -> dict[str, list[SwitchObservation]]:
+    switches: dict[str, list[SwitchObservation]] = {}
+    for subject, changes in changes_of_setting(data, setting).items():
+        for name in primitives_in(data, subject):
+            switches.setdefault(name, []).extend(switches_in_changes(changes, on))
+    return switches
+
+
+def _unmanaged_facts(switches: dict[str, list[SwitchObservation]]) -> Iterator[Fact]:
+    for name, observations in switches.items():
         yield from (
             Fact(FactKind.HELD, period.begin, period.end, name, how="unmanaged", sources=period.sources)
             for period in switched_on_periods(observations)

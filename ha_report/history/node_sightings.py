@@ -189,7 +189,7 @@ def _result_after_loss(data: ClusterData, departure: Departure) -> Event | None:
 
 def _from_fencing(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
     for event in timed_events_of(data, "node-unclean"):
-        if event.node:
+        if event.node and not _is_from_former_dc(data, event):
             no_quorum = between(events_of(data, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
             is_partial_view = any(logged.writer == event.writer for logged in no_quorum) or _has_not_seen_peer(
                 data, event
@@ -204,6 +204,18 @@ def _from_fencing(data: ClusterData, times: LogTimes) -> Iterator[Sighting]:
         )
         if fencing.succeeded and not (is_back or _is_result_after_restart(data, fencing)):
             yield _sighting_from(fencing.results[0], fencing.node, Membership.FENCED, LOGGED, fencing.end_us)
+
+
+def _is_from_former_dc(data: ClusterData, event: TimedEvent) -> bool:
+    """Say whether a scheduler finished its run after its node had accepted another DC.  Nobody acts on that result."""
+    since_us = event.time_us - NEW_MEMBERSHIP
+    changes = logged_by(data, event.writer, since_us, event.time_us, "dc-set", "dc-unset", "dc-takeover")
+    if not changes or changes[-1].kind != "dc-set":
+        return False
+    is_before = changes[-1].time_us < event.time_us or (
+        changes[-1].file == event.file and changes[-1].line < event.line
+    )
+    return is_before and event.writer is not None and changes[-1].node != event.writer
 
 
 def _has_not_seen_peer(data: ClusterData, event: TimedEvent) -> bool:

@@ -10,6 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.nodes.ended_units import has_exited_in_start
 from ha_report.cluster.nodes.partitions import Partition
 from ha_report.cluster.time_tolerances import ROUNDING, STOP_AFTER_FAILURE
 from ha_report.history.model import (
@@ -179,6 +180,10 @@ def possibly_running_periods(data: ClusterData) -> Iterator[TimedResourcePeriod]
             for period, after in zip(periods, [*periods[1:], None], strict=True):
                 is_uncertain = period.state == State.POSSIBLY_RUNNING and period.cause == PeriodCause.FAILURE
                 if not is_uncertain or not has_exact_begin(period):
+                    continue
+                if period.operation == "start" and has_exited_in_start(
+                    data, period.resource, period.node, period.begin_us
+                ):
                     continue
                 if after is None or (after.is_exact and is_later(period.end_us, period.begin_us + STOP_AFTER_FAILURE)):
                     yield period

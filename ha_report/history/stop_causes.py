@@ -3,13 +3,13 @@
 from collections.abc import Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import TimeIndex, between, events_about, events_of, timed_between
+from ha_report.cluster.event_lookups import TimeIndex, between, events_about, events_of, logged_by, timed_between
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import CHANGE_TO_DECISION, LONGEST_STOP, ROUNDING
 from ha_report.history.model import PeriodCause, Span
 from ha_report.history.time_bounds import last_of
-from ha_report.history.transitions import STOPPING_ACTIONS
+from ha_report.history.transitions import STOPPING_ACTIONS, decision_to_stop
 
 _SHUTDOWN_KINDS = ("stack-stopping", "node-shutdown-requested", "node-shutdown-planned")
 _DEPENDENCY_REASONS = ("required ", "colocation with", "unrunnable ")  # in the scheduler's "due to ..."
@@ -51,6 +51,23 @@ class StopCauses:
         if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
             return PeriodCause.REQUEST  # a move or a ban
         return None if plan.operation == "Restart" else PeriodCause.PLACEMENT
+
+
+def shutdown_request_us(data: ClusterData, node: str, left_us: int) -> int | None:
+    """Return when a node was first asked for the shutdown that it completed at `left_us`; None if no line shows that."""
+    since_us = left_us - LONGEST_STOP
+    if starts := logged_by(data, node, since_us, left_us - ROUNDING, "stack-started"):
+        since_us = starts[-1].time_us
+    requests = timed_between(events_of(data, *_SHUTDOWN_KINDS), since_us, left_us)
+    return next((event.time_us for event in requests if _is_shutdown_of(event, node)), None)
+
+
+def was_decided_before(data: ClusterData, resource: str | None, stopped_us: int, request_us: int | None) -> bool:
+    """Say whether a stop was planned, or already over, before a request, which then cannot have caused it."""
+    if request_us is None:
+        return False
+    decision = decision_to_stop(data, resource, stopped_us)
+    return (decision.time_us if decision else stopped_us) + ROUNDING < request_us
 
 
 def _is_shutdown_of(event: Event, node: str) -> bool:

@@ -24,6 +24,7 @@ from ha_report.incidents.planned_work import (
     planned_periods,
     request_before,
     return_before,
+    unmanaged_periods,
 )
 from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure, decision_to_strand
 from ha_report.incidents.service_downtime import service_outages
@@ -51,6 +52,10 @@ def planned_work_of(data: ClusterData) -> list[Incident]:
     for period in planned_periods(data):
         piece = TroublePiece(order_of(period), period.span[1], frozenset(), [period], lasts=period.lasts)
         by_request.setdefault(firsts.get(period, period), []).append(piece)
+    for holds in unmanaged_periods(data):
+        by_request[holds[0]] = [
+            TroublePiece(order_of(hold), hold.span[1], frozenset(), [hold], lasts=hold.lasts) for hold in holds
+        ]
     work = []
     for group in _groups(data):
         if not _is_planned(data, group):

@@ -1,16 +1,18 @@
 """Finds the requests that make a healthy cluster stop or move a service."""
 
+from collections.abc import Iterable
+
 from ha_report.cluster.changes.model import CONFIGURATION_KINDS, RULE
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex
-from ha_report.cluster.grouping import in_runs
+from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ORDERLY_STOP, ROUNDING, SETTLED
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.transitions import decision_to_stop
-from ha_report.incidents.client_services import family_of
+from ha_report.incidents.client_services import family_of, service_of
 from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure
 from ha_report.incidents.trouble_pieces import onset_us
@@ -25,6 +27,18 @@ def planned_periods(data: ClusterData) -> list[Fact]:
         for fact in periods
         if fact.begin.earliest_us and (fact.kind is FactKind.MAINTENANCE or fact.how == "request")
     ]
+
+
+def unmanaged_periods(data: ClusterData) -> list[list[Fact]]:
+    """Return the holds of each request that took resources out of the cluster's hands, if the files show its time."""
+    holds = (fact for fact in facts_of(data, FactKind.HELD) if fact.how == "unmanaged" and fact.begin.earliest_us)
+    return list(grouped(holds, lambda fact: fact.begin).values())
+
+
+def unmanaged_services(data: ClusterData, facts: Iterable[Fact]) -> list[str]:
+    """Return the services that `facts` show as unmanaged, so that somebody may have stopped them by hand."""
+    services = (service_of(data, str(fact.resource)) for fact in facts if fact.how == "unmanaged")
+    return list(dict.fromkeys(service.name for service in services if service))
 
 
 @per_cluster

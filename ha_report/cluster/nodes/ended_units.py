@@ -16,7 +16,7 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.unit_setup import unit_name
-from ha_report.cluster.time_tolerances import MONITOR_RUN, ONE_SCHEDULER_RUN, UNIT_REPORTED
+from ha_report.cluster.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_SCHEDULER_RUN, ROUNDING, UNIT_REPORTED
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import MILLISECOND
 
@@ -110,6 +110,18 @@ def unmonitored_exit(data: ClusterData, resource: str, node: str | None, failed_
     earlier = timed_between(lines, START_OF_TIME, soon_us)
     ends = logged_by(data, node, earlier[-1].time_us if earlier else START_OF_TIME, failed_us, "unit-failed")
     return next((end for end in reversed(ends) if unit_name(f"systemd:{end.value}") == unit), None)
+
+
+def has_exited_in_start(data: ClusterData, resource: str, node: str, failed_us: int) -> bool:
+    """Say whether systemd logged the end of a resource's unit during the start that failed at a time."""
+    unit = unit_name(agent_of(data, resource))
+    if unit is None:
+        return False
+    since_us = failed_us - LONGEST_OPERATION
+    if earlier := timed_between(_operation_lines(data, resource, node), since_us, failed_us - ROUNDING):
+        since_us = earlier[-1].time_us
+    ends = logged_by(data, node, since_us, failed_us, "unit-failed", "unit-not-started")
+    return any(unit_name(f"systemd:{end.value}") == unit for end in ends)
 
 
 @per_cluster

@@ -12,6 +12,7 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import service_of, services_of
 from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import service_outages, services_without_downtime
 from ha_report.incidents.unseen_time import unseen_us
 from reports.incident_list.model import ServiceAvailability
@@ -21,7 +22,8 @@ def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceA
     """Return the totals of all services in a period, the least available first.  Raises ImportError without pandas."""
     names, length_us = [service.name for service in services_of(data)], period[1] - period[0]
     doubtful = [incident for incident in incidents_of(data) if incident.may_be_planned]
-    planned = _totals([*planned_work_of(data), *doubtful], names, period)
+    work = [*planned_work_of(data), *doubtful]
+    planned = _totals(work, names, period)
     unmeasured = Counter(name for each in incidents_of(data) for name in services_without_downtime(data, each))
     unmonitored = _services_in_maintenance(data, period)
     unseen = _unseen_times(data, period)
@@ -32,7 +34,8 @@ def availability_of(data: ClusterData, period: tuple[int, int]) -> list[ServiceA
             downtime, least_percent = Bounds(least_us, None), None
         else:
             downtime, least_percent = Bounds(least_us, most_us), 100 * (1 - most_us / length_us)
-        most_planned_us = None if name in unmonitored else min(planned[name][2] + unseen[name], length_us)
+        is_unknown = name in unmonitored or (unseen[name] > 0 and not work)
+        most_planned_us = None if is_unknown else min(planned[name][2] + unseen[name], length_us)
         rows.append(
             ServiceAvailability(
                 service=name,
@@ -57,8 +60,8 @@ def _unseen_times(data: ClusterData, period: tuple[int, int]) -> dict[str, int]:
 
 
 def _services_in_maintenance(data: ClusterData, period: tuple[int, int]) -> set[str]:
-    """Return the services that somebody may have stopped by hand while the cluster did not monitor them."""
-    names = set()
+    """Return the services that somebody may have stopped by hand while the cluster did not manage them."""
+    names = set(unmanaged_services(data, facts_during(data, period, FactKind.HELD)))
     for maintenance in facts_during(data, period, FactKind.MAINTENANCE):
         if maintenance.node is None:
             return {service.name for service in services_of(data)}

@@ -16,6 +16,7 @@ from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.course import course_of, other_courses_of
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
+from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import services_without_downtime
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.results.finding import Basis, Finding
@@ -60,6 +61,8 @@ def planned_entries(data: ClusterData) -> tuple[IncidentEntry, ...]:
 def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, title: str) -> IncidentEntry:
     main, downtimes, so_far = incident.main_outage, incident.downtimes, None
     downtimes |= dict.fromkeys(services_without_downtime(data, incident), Bounds())
+    if incident.is_planned:
+        downtimes |= dict.fromkeys(unmanaged_services(data, incident.facts), Bounds())
     if main and main.end is None:
         so_far = incident.downtime_so_far(main.service)
     return IncidentEntry(

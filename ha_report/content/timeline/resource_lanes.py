@@ -20,7 +20,10 @@ from ha_report.facts.corrected_runs import corrected_run_intervals
 from ha_report.facts.effects import INTENDED_DOWNTIME
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
+from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause, State, begin_order
+from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods
+from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.resource_downtime import outage_periods
 from ha_report.times import instant
 from reports.content.report_data import Bar, Lane, Mark
@@ -94,7 +97,7 @@ def _container_lane(
     if container.kind == "group" and not set(names) & cloned:
         members = [_single_lane(data, name, runs.get(name, []), lane_data) for name in names]
         all_runs += _runs_before_logs(data, names, all_runs)
-        bars = _group_lane_bars(_group_bars(all_runs, lane_data.end_us, len(names)), members)
+        bars = _group_lane_bars(_group_bars(data, names, all_runs, lane_data.end_us), members)
         return Lane(container.name, "group", tuple(bars), tuple(_without_duplicate_decisions(marks)), tuple(members))
     members = [
         lane for name in names for lane in _instance_lanes(name, runs.get(name, []), lane_data, alone=len(names) == 1)
@@ -205,8 +208,8 @@ def _unchanged_periods(runs: Sequence[RunInterval], end_us: int) -> Iterator[tup
         previous = time_us
 
 
-def _group_bars(runs: Sequence[RunInterval], end_us: int, member_count: int) -> list[Bar]:
-    """Return where a group ran: "part" while a member is missing, "apart" when it is on several nodes."""
+def _group_bars(data: ClusterData, names: Sequence[str], runs: Sequence[RunInterval], end_us: int) -> list[Bar]:
+    """Return where a group ran: "part" while a member is stopped, "apart" when it is on several nodes."""
     bars: list[Bar] = []
     for begin, end, current in _unchanged_periods(runs, end_us):
         nodes = {run.node for run in current}
@@ -216,9 +219,34 @@ def _group_bars(runs: Sequence[RunInterval], end_us: int, member_count: int) -> 
         if node is None:
             state = "twice" if runs_twice else "apart"
         else:
-            state = "started" if len(running) == member_count else "part"
+            others = {_state_outside_runs(data, name, node, begin) for name in names if name not in running}
+            if State.UNKNOWN in others and State.STOPPED not in others:
+                continue
+            state = "part" if State.STOPPED in others else "started"
         bars.append(Bar(instant(begin), instant(end), state, node, quantity=len(nodes)))
     return _merge_adjacent(bars)
+
+
+def _state_outside_runs(data: ClusterData, name: str, node: str, time_us: int) -> State:
+    """Return the state of a resource on a node at a time that none of its run intervals covers.
+
+    If it is later found active, and the node's log has no start in between, it was already running.
+    """
+    history = history_of(data)
+    periods = history.periods.get(name, {}).get(node, ())
+    index = bisect_right(periods, time_us, key=begin_order)
+    if not periods or (index and periods[index - 1].state != State.UNKNOWN):
+        return State.STOPPED
+    if index == len(periods):
+        return State.UNKNOWN
+    following = periods[index]
+    if not is_same_or_later(history.times.covered_until(node, time_us), begin_order(following)):
+        return State.UNKNOWN
+    if following.operation == "start":
+        return State.STOPPED
+    if following.operation == "stop" or following.cause is PeriodCause.FAILURE:
+        return State.UNKNOWN  # it may have failed long before that was noticed
+    return State.RUNNING if following.state in POSSIBLY_ACTIVE_STATES else State.STOPPED
 
 
 def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
