@@ -144,7 +144,7 @@ def completed(
 
 
 def _messages_in_cause(decision: Decision, parts: Sequence[Part]) -> tuple[str, ...]:
-    """Return the messages that add nothing to the cause's quotation and to the values that it was built from."""
+    """Return the messages that add nothing to the cause and its quotation."""
     messages = [part.words for part in parts if part.words]
     if not messages:
         return ()
@@ -153,23 +153,13 @@ def _messages_in_cause(decision: Decision, parts: Sequence[Part]) -> tuple[str, 
         trouble.resource,
         trouble.node or "",
         trouble.operation or "",
-        *_values_in(cause.headline or cause.clause),
+        cause.headline or cause.clause,
     ]
     if trouble.timed_out:
         values.append(_TIMED_OUT)
     if cause.quotation and not cause.headline:
         values.append(cause.quotation.words)
     return tuple(message for message in messages if is_mentioned(message, *values))
-
-
-def _values_in(text: object) -> Iterator[str]:
-    """Yield the values that fill the placeholders of a phrase, without any of its wording."""
-    if not isinstance(text, Phrase):
-        yield str(text)
-        return
-    used = (value for name, value in text.words.items() if f"{{{name}" in (text.template or ""))
-    for value in (*text.parts, *used):
-        yield from _values_in(value)
 
 
 def _quotations(data: ClusterData, decision: Decision, peers: Sequence[Decision]) -> Iterator[Part]:
