@@ -36,8 +36,7 @@ def replication_gaps(data: ClusterData) -> list[ReplicationGap]:
         for lapse in _lapses(states)
         for gap in _gaps_in(data, resource, lapse)
     ]
-    gaps.sort(key=lambda gap: gap.begin_us or gap.copy.time_us)
-    return [gap._replace(id=f"replication-gap-{number}") for number, gap in enumerate(gaps, 1)]
+    return sorted(gaps, key=lambda gap: gap.begin_us or gap.copy.time_us)
 
 
 def gaps_in_window(data: ClusterData) -> list[ReplicationGap]:

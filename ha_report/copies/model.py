@@ -75,4 +75,3 @@ class ReplicationGap(NamedTuple):
     spares: tuple[str, ...]  # the other running replicas that are not known to be behind
     has_caught_up: bool  # otherwise it lasts, or ended because one of the two stopped
     may_have_ended_earlier: bool = False  # no line shows its end, only a later status
-    id: str = ""

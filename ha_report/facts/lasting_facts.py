@@ -27,8 +27,3 @@ def ongoing_facts_of_services(data: ClusterData, names: Iterable[str], *kinds: F
 def ongoing_facts_of_nodes(data: ClusterData, nodes: Collection[str], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about `nodes` that are still true at the end."""
     return [fact for fact in facts_at_end(data, *kinds) if fact.node in nodes]
-
-
-def ids_of(facts: Iterable[Fact]) -> tuple[str, ...]:
-    """Return the ids of facts, each once."""
-    return tuple(dict.fromkeys(fact.id for fact in facts))

@@ -24,16 +24,16 @@ class UnpackedCopy:
     def watch(self, blocks: Iterable[Buffer]) -> Iterator[Buffer]:
         """Yield the blocks unchanged, and save them; so the offsets that the scanner notes are those of the copy."""
         for number, block in enumerate(blocks):
-            if self.is_usable or number == 0:
-                self.is_usable = self._append(block)
+            if self.is_usable or number == 0:  # a task whose worker died starts afresh
+                self.is_usable = self._write(block, "ab" if number else "wb")
             yield block
 
-    def _append(self, block: Buffer) -> bool:
+    def _write(self, block: Buffer, mode: str) -> bool:
         self.bytes_left -= len(block)
         if self.bytes_left >= 0:
             with suppress(OSError):
                 self.path.parent.mkdir(exist_ok=True)
-                with self.path.open("ab") as file:
+                with self.path.open(mode) as file:
                     file.write(block)
                 return True
         with suppress(OSError):

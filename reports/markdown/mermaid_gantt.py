@@ -145,7 +145,8 @@ def rows_of(lane: Lane, window: Window, say: Language) -> list[GanttRow]:
     troubles = {row.begin for row in bars if row.is_trouble}
     marks = [row for row in mark_rows(lane.marks, window, say) if row.begin not in troubles]
     rows = sorted([*(with_duration(row, window, say) for row in bars), *marks], key=lambda row: row.begin)
-    kept = sorted(rows, key=lambda row: not row.is_trouble)[:MAX_IN_SECTION]
+    # The first row says where things stood before the troubles.
+    kept = sorted(rows, key=lambda row: not (row.is_trouble or row is rows[0]))[:MAX_IN_SECTION]
     return [row for row in rows if row in kept]
 
 

@@ -6,8 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.content.summary.told_incident import leading_finding, opening_statement
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import FENCING_RESULTS
-from ha_report.facts.lasting_facts import ids_of
-from ha_report.facts.model import FactKind
+from ha_report.facts.model import FactKind, ids_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.interventions import was_carrying_out
@@ -76,7 +75,7 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
         full_title=title,
         finding=None,
         account=account.links,
-        facts=ids_of(incident.facts),
+        facts=ids_of(*incident.facts),
         so_far=so_far,
         is_maintenance=any(fact.kind is FactKind.MAINTENANCE for fact in incident.facts),
     )

@@ -90,7 +90,7 @@ def _overall_verdict(
 ) -> tuple[Verdict, Incident | None]:
     """Return the headline on the whole period, and the incident that it tells."""
     verdict = verdict_of(data, findings, group_failures(data.failed_operations), state)
-    if told := overlooked_incident(data, verdict):
+    if told := overlooked_incident(data, verdict, state):
         return incident_verdict(data, told, findings_by_number(data, findings).get(told.number, ())), told
     if told := told_incident(data, verdict):
         verdict = with_fault(data, verdict, told, findings_by_number(data, findings).get(told.number, ()))

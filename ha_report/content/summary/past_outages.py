@@ -5,8 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
-from ha_report.facts.lasting_facts import ids_of
-from ha_report.facts.model import FactKind, order_of
+from ha_report.facts.model import FactKind, ids_of, order_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, total_length
 from ha_report.incidents.service_downtime import with_planned_stop
@@ -32,7 +31,7 @@ def _lines(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iter
     still_down = {outage.service for outage in outages if outage.end is None}
     if past := [outage for outage in outages if outage.service not in still_down and _is_proven(outage)]:
         yield StateLine(
-            "plain", label, _text(data, past, incidents[0]), ids_of(fact for each in past for fact in each.facts)
+            "plain", label, _text(data, past, incidents[0]), ids_of(*(fact for each in past for fact in each.facts))
         )
 
 

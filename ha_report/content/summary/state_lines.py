@@ -12,11 +12,10 @@ from ha_report.facts.all_facts import facts_of, facts_of_node
 from ha_report.facts.lasting_facts import (
     facts_at_end,
     facts_of_services,
-    ids_of,
     ongoing_facts_of_nodes,
     ongoing_facts_of_services,
 )
-from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.history.final_status import Members, NodeOutage, last_status
 from ha_report.history.service_state_model import Outage, ServiceState
@@ -107,12 +106,12 @@ def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[State
     if unclean := [node.name for node in nodes if node.name in members and not node.is_confirmed_down]:
         kinds = FactKind.MEMBER, FactKind.FAILED, FactKind.FENCING_REQUESTED
         reasons = (fact for name in unclean for fact in facts_of_node(data, name, *kinds)[-1:])
-        yield StateLine("bad", Phrase("Node to be fenced"), list_text(unclean), ids_of(reasons))
+        yield StateLine("bad", Phrase("Node to be fenced"), list_text(unclean), ids_of(*reasons))
     splits = facts_at_end(data, FactKind.SPLIT)
     on_a_side = [node.name for node in nodes if any(node.name in side for split in splits for side in split.sides)]
     if separated := [name for name in on_a_side if not ongoing_facts_of_nodes(data, [name], FactKind.ABSENT)]:
         on_any_side = sorted({name for split in splits for side in split.sides for name in side})
-        yield StateLine("bad", Phrase("Nodes in separate partitions"), list_text(on_any_side), ids_of(splits))
+        yield StateLine("bad", Phrase("Nodes in separate partitions"), list_text(on_any_side), ids_of(*splits))
     for label, is_confirmed_down in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
         names = (
             node.name
@@ -135,12 +134,12 @@ def degraded_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine
     ]
     if flapping:
         failures = facts_of_services(data, (service.name for service in state.flapping), FactKind.FAILED)
-        yield StateLine("bad", Phrase("Flapping"), list_text(flapping), ids_of(failures))
+        yield StateLine("bad", Phrase("Flapping"), list_text(flapping), ids_of(*failures))
     if degraded:
         clones = [clone.name for clone in state.degraded]
         instances = (base_name(row.id) for row in data.resources if row.parent in clones)
         runs = facts_of_services(data, (*clones, *instances), FactKind.RAN)
-        yield StateLine("bad", Phrase("Degraded"), list_text(degraded), ids_of(runs))
+        yield StateLine("bad", Phrase("Degraded"), list_text(degraded), ids_of(*runs))
 
 
 def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
@@ -163,7 +162,7 @@ def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapp
         text = Phrase("{names}, some {since}", names=names, since=since_phrase(by_time[0], clock))
     if begins and any(planned_stop_before(data, fact) for name_facts in facts.values() for fact in name_facts):
         text = Phrase("{time} (including a planned stop)", time=text)
-    return StateLine(kind, label, text, ids_of(fact for name_facts in facts.values() for fact in name_facts))
+    return StateLine(kind, label, text, ids_of(*(fact for name_facts in facts.values() for fact in name_facts)))
 
 
 def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
@@ -185,7 +184,7 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
     if state.members.is_split:
         sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
         yield StateLine(
-            "bad", Phrase("The nodes cannot see each other"), sides, ids_of(facts_at_end(data, FactKind.SPLIT))
+            "bad", Phrase("The nodes cannot see each other"), sides, ids_of(*facts_at_end(data, FactKind.SPLIT))
         )
     if state.failing_daemons:
         daemons = [Phrase("{program} on {node}", program=program, node=node) for program, node in state.failing_daemons]
@@ -227,7 +226,7 @@ def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     members = state.members
     if members.is_total_known and (members.online or members.down):
         facts = facts_at_end(data, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
-        yield StateLine("plain", None, nodes_text(members, state.in_maintenance), ids_of(facts))
+        yield StateLine("plain", None, nodes_text(members, state.in_maintenance), ids_of(*facts))
     if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
         if state.resources_unknown or any(outage.trouble not in CERTAIN_TROUBLES for outage in state.outages):
@@ -249,7 +248,7 @@ def disabled_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine
 
 def _stopped_line(data: ClusterData, kind: str, label: str, names: Sequence[str]) -> StateLine:
     return StateLine(
-        kind, label, list_text(names), ids_of(ongoing_facts_of_services(data, names, FactKind.DOWN, FactKind.HELD))
+        kind, label, list_text(names), ids_of(*ongoing_facts_of_services(data, names, FactKind.DOWN, FactKind.HELD))
     )
 
 
@@ -257,8 +256,8 @@ def _running_fact_ids(data: ClusterData) -> tuple[str, ...]:
     """Return the ids of the facts that show which resources run: the last run of each on each node, and their outages."""
     runs = {(run.resource, run.node): run for run in facts_of(data, FactKind.RAN)}
     unended = (run for run in runs.values() if run.end is None or run.end.latest_us is None)
-    return ids_of((*unended, *facts_at_end(data, FactKind.DOWN, FactKind.UNSEEN))) or ids_of(
-        facts_of(data, FactKind.FAILED)[-1:]
+    return ids_of(*unended, *facts_at_end(data, FactKind.DOWN, FactKind.UNSEEN)) or ids_of(
+        *facts_of(data, FactKind.FAILED)[-1:]
     )
 
 

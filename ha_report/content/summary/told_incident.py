@@ -10,6 +10,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
 from ha_report.history.absences import Onset
+from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import fault_finding, is_about_fault, telling_findings
 from ha_report.incidents.account.model import AccountLink, IncidentAccount
@@ -34,12 +35,13 @@ def told_incident(data: ClusterData, verdict: Verdict) -> Incident | None:
     return next(reversed(incidents_of(data)), None)
 
 
-def overlooked_incident(data: ClusterData, verdict: Verdict) -> Incident | None:
+def overlooked_incident(data: ClusterData, verdict: Verdict, state: ServiceState) -> Incident | None:
     """Return the last unplanned outage, if the headline tells of no trouble.  Nothing need have failed for one."""
     if verdict.severity == "error" or told_incident(data, verdict):
         return None
-    if verdict.finding and verdict.severity == "warning" and not verdict.finding.claim.is_about_future:
-        return None  # it is about something that is wrong now
+    is_risk = verdict.finding is not None and verdict.finding.claim.is_about_future
+    if state.has_trouble or (verdict.severity == "warning" and not is_risk):
+        return None  # what is wrong now leads
     for incident in reversed(incidents_of(data)):
         was_down = any((outage.length.earliest_us or 0) >= QUICK_RECOVERY for outage in incident.outages)
         if was_down and not (incident.lasts or incident.may_be_planned or is_older_than_logs(data, incident.span[1])):

@@ -7,8 +7,7 @@ from typing import Generic, TypeVar
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import with_effects
-from ha_report.facts.lasting_facts import ids_of
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.incidents.account.lasting_links import lasting_links, present_facts
 from ha_report.incidents.account.model import AccountLink, position_of
 from ha_report.incidents.account.responses import response_links
@@ -51,7 +50,7 @@ class Consequences:
     def links_after(self, causes: Sequence[Fact]) -> Iterator[AccountLink]:
         """Yield those that came of some troubles.  A link on several resources is narrowed to theirs."""
         resources = dict.fromkeys(fact.resource for fact in causes if fact.resource)
-        keys = [*ids_of(with_effects(self._data, causes)), *resources]
+        keys = [*ids_of(*with_effects(self._data, causes)), *resources]
         yield from self._event_index.about(keys)
         present = self._present_index.about(keys)
         if any(fact.kind is FactKind.DOWN for fact in present):

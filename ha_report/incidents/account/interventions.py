@@ -25,6 +25,7 @@ from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.results.finding import Aspect, Finding
+from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start, group_similar, statement_of
@@ -125,7 +126,7 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
     if is_return and (link := end_link(LinkRole.TRIGGER, [request])):
         return link
     begin_us = incident.begin.latest_us
-    is_dated_later = begin_us is not None and begin_us + ROUNDING < request.span[0]
+    is_dated_later = begin_us is not None and begin_us // SECOND < request.span[0] // SECOND
     if request.kind is FactKind.ABSENT and is_dated_later and not incident.is_planned:
         # A node stops its resources before it leaves, and only its departure is dated.
         statement = statement_of(Phrase("{node} began to leave the cluster", node=request.node), [request])

@@ -8,8 +8,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW, SETTLED
 from ha_report.facts.effects import FENCING_RESULTS
-from ha_report.facts.lasting_facts import ids_of
-from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.history.absences import Onset
 from ha_report.history.time_bounds import Bounds, at, is_later
 from ha_report.incidents.account.fault import (
@@ -94,7 +93,7 @@ def _findings_by_trouble(incident: Incident, findings: Sequence[Finding]) -> dic
 def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]:
     """Yield the troubles after the onset, without the absences that a fencing implies."""
     fenced = {fact.node for fact in incident.troubles if fact.kind in (FactKind.FENCED, FactKind.FENCING_NOTIFIED)}
-    first = set(ids_of(onset))
+    first = set(ids_of(*onset))
     failed_stops_us: dict[str | None, int] = {}
     for fact in incident.troubles:
         if fact.kind is FactKind.FAILED and fact.detail == "stop":
@@ -155,7 +154,7 @@ def _fault_link(
     alike = [facts for facts in signs if facts[0].kind is first[0].kind and facts[0].id in titled]
     for facts in alike + graver[-1:]:
         text = Phrase.joined([Phrase("{sentence}.", sentence=text), describe_start(facts, time_formatter(data)).text])
-    return link._replace(statement=link.statement._replace(text=text, facts=ids_of([*first, *onset, *repeats])))
+    return link._replace(statement=link.statement._replace(text=text, facts=ids_of(*first, *onset, *repeats)))
 
 
 def _with_unnoticed_time(data: ClusterData, incident: Incident, link: AccountLink) -> AccountLink:
@@ -166,7 +165,7 @@ def _with_unnoticed_time(data: ClusterData, incident: Incident, link: AccountLin
     if len(link.statement.facts) > 1 or not is_later(check.time_us, order_of(outage) + APPROXIMATE_TIME):
         return link
     time = time_formatter(data)(order_of(outage))
-    text = Phrase("{what}; it had been down since {time}", what=link.statement.text, time=time)
+    text = Phrase("{what}; it was already down at {time}", what=link.statement.text, time=time)
     return link._replace(statement=statement_of(text, [check, outage]))
 
 
@@ -194,7 +193,7 @@ def _finding_link(incident: Incident, finding: Finding) -> AccountLink:
         time = at(microseconds(finding.time))
     sources = tuple(Source(line.file, line.line) for line in finding.evidence[:1])
     statement = Statement(
-        Phrase.joined([finding.title]), (*claim.facts, *claim.stated) or ids_of(incident.facts[:1]), sources
+        Phrase.joined([finding.title]), (*claim.facts, *claim.stated) or ids_of(*incident.facts[:1]), sources
     )
     if is_obstacle:
         return AccountLink(

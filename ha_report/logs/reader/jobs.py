@@ -13,7 +13,9 @@ CRON_PROGRAMS = r"CROND?|crond?|/USR/SBIN/CRON"
 CRON_RECORD = r"\((?P<user>\S+)\) CMD(?P<end>END)? \("  # how the message of a job's start or end begins
 _CRON_JOB = lazy_compile(rf"{CRON_RECORD}(?P<command>.+)\)")
 _SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
-_PROGRAM = lazy_compile(r"(?<![^\s(])[\w./-]+(?![^\s;)])")
+_QUOTED_OR_SEPARATOR = lazy_compile(r""""[^"]*"|'[^']*'|(&&|\|\||;)""")
+_PROGRAM = lazy_compile(r"""[\s({]*(?:then\s+)?(?:\w+=(?:"[^"]*"|'[^']*'|[^\s"']*)\s+)*["']?([^\s"')=]+)""")
+_GUARDS = frozenset({"[", "[[", "test", "if", "cd", "command", "export", "."})  # commands that only prepare the job
 _JOB_LINE = lazy_compile(r"(?i:crond?)\[|systemd\[1\]: (?:[A-Za-z ]{0,16} )?[\w@.:-]+\.service")
 _UNIT_JOB = lazy_compile(r"(?P<verb>Starting|Started|Stopping|Reloading) (?P<unit>[\w@.:-]+\.(?:service|mount))\b")
 _UNIT_END = lazy_compile(
@@ -31,8 +33,11 @@ class CronJob(NamedTuple):
     @property
     def name(self) -> str:
         """The site's own script that it runs, or else its first program."""
-        program = _SCRIPT.search(self.command) or _PROGRAM.search(self.command)
-        return posixpath.basename(program[0].rstrip("/")) if program else self.command
+        if script := _SCRIPT.search(self.command):
+            return posixpath.basename(script[0].rstrip("/"))
+        commands = _QUOTED_OR_SEPARATOR.sub(lambda found: "\n" if found[1] else found[0], self.command).split("\n")
+        programs = (program[1] for program in map(_PROGRAM.match, commands) if program)
+        return next((posixpath.basename(program) for program in programs if program not in _GUARDS), self.command)
 
 
 class UnitJob(NamedTuple):

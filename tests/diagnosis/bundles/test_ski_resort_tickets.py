@@ -46,7 +46,7 @@ def test_the_agent_of_an_earlier_incident_does_not_stand_under_a_lost_node(ticke
         ("tidy-up-crash", "What changed:", "mv /etc/ski/liftgate.csv"),
     ],
 )
-def test_a_service_that_started_before_the_logs_has_a_trigger(ticket, case, label, command):
+def test_the_change_to_a_service_that_started_before_the_logs_is_named(ticket, case, label, command):
     assert any(label in line and command in line for line in ticket(case).splitlines())
 
 
@@ -55,9 +55,8 @@ def test_nodes_that_are_set_up_alike_do_not_differ(ticket):
 
 
 @pytest.mark.parametrize("case", ["power-then-hosts", "tidy-up-crash"])
-def test_members_that_started_before_the_logs_count_as_running(ticket, case, monkeypatch):
-    monkeypatch.setattr("reports.markdown.mermaid_gantt.MAX_IN_SECTION", 16)  # troubles would crowd the run out
-    assert "section g_lifts\n    on node01 " in ticket.__wrapped__(case)
+def test_members_that_started_before_the_logs_count_as_running(ticket, case):
+    assert "section g_lifts\n    on node01 " in ticket(case)
 
 
 def test_connections_lost_in_a_crash_of_corosync_are_explained(ticket):

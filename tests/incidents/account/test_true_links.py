@@ -81,6 +81,12 @@ def test_running_twice_is_no_response(case):
     assert not links(case, LinkRole.RESPONSE)
 
 
+@each_case(["field/clusters/two-links-two-levels"])
+def test_a_trouble_whose_end_set_a_move_off_is_not_its_cause(case):
+    trigger, fault, *_ = case.report.incidents[-1].account
+    assert (trigger.kind, trigger.tells_end, fault.title) == (FactKind.PING_LOST, True, None)
+
+
 def recorded_account(seed, number=1):
     folder = ROOT / f"tests/data/recorded/{seed}/in"
     with data_of(folder) as data:

@@ -1,5 +1,7 @@
 """The accounts of incidents in a lab's waterworks agree with the truth.md of each."""
 
+import tarfile
+
 import pytest
 
 from ha_report.facts.model import FactKind
@@ -21,6 +23,24 @@ def test_an_outage_in_which_nothing_failed_is_the_headline():
     assert (report.told, report.verdict.is_healthy) == (1, False)
     assert "quorum" in report.verdict.sentence
     assert "do not establish" not in render(report)
+
+
+def test_a_node_that_is_still_down_leads_over_that_outage(tmp_path):
+    with tarfile.open(ROOT / "tests/data/waterworks/08-quorum-two-admins/in/bundle.tar.xz") as bundle:
+        journals = {
+            member.name.split("/")[-2]: bundle.extractfile(member).read().decode().splitlines(keepends=True)
+            for member in bundle
+            if member.name.endswith("/journal.log")
+        }
+    for node, lines in journals.items():
+        (tmp_path / node).mkdir()
+        before_return = (
+            line for line in lines if line[11:19] < "19:24:20" or ("Result of" in line and "node02" not in line)
+        )
+        (tmp_path / node / "journal.log").write_text("".join(before_return))
+    report = report_of(tmp_path)
+    assert not report.incidents[0].lasts
+    assert (report.verdict.finding.rule, report.verdict.finding.node) == ("node-shutdown", "node02")
 
 
 def test_a_fatal_error_is_no_rule_and_its_repair_is_told_once():

@@ -7,6 +7,7 @@ import pytest
 from ha_report.cluster.model.core import Source
 from ha_report.logs.reader.positions import lines_from
 from parsers.logs import unpacked_copy
+from parsers.logs.unpacked_copy import UnpackedCopy
 from parsers.read import ReadOptions, read
 from tests.support.cluster_data import data_of
 from tests.support.timed_logs import failed, line, logs, started, write
@@ -53,3 +54,10 @@ def test_the_copy_of_a_truncated_log_has_the_lines_before_the_damage(tmp_path):
         path.unlink()
         assert data.inputs[0].skipped
         assert text_at(data, 20_001) == ROWS[20_000]
+
+
+def test_a_repeated_task_replaces_the_partial_copy(tmp_path):
+    path, blocks = tmp_path / "copy", [b"first\n", b"second\n"]
+    next(UnpackedCopy(path, 100).watch(blocks))
+    assert list(UnpackedCopy(path, 100).watch(blocks)) == blocks
+    assert path.read_bytes() == b"".join(blocks)

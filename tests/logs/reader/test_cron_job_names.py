@@ -1,0 +1,20 @@
+"""A cron job is named after a program, never after an argument."""
+
+import pytest
+
+from ha_report.logs.reader.jobs import CronJob
+
+
+@pytest.mark.parametrize(
+    ("command", "name"),
+    [
+        ("$HOME/bin/tidy.sh --full; rm -f /run/tidy", "tidy.sh"),
+        ("[ -x /usr/lib/sweep ] && if [ ! -d /run/busy ]; then /usr/lib/sweep; fi", "sweep"),
+        ('"/usr/bin/mysqldump" -pHunter2 shop', "mysqldump"),
+        ("PGPASSWORD='one; two' pg_dump shop", "pg_dump"),
+        ("cd /var/spool && (rotate -q)", "rotate"),
+        ("nice /usr/local/bin/backup -q", "backup"),
+    ],
+)
+def test_the_name_of_a_job(command, name):
+    assert CronJob("root", command).name == name
