@@ -92,7 +92,7 @@ def _course_of_outage(
         weights_us=tuple(weights_us.values()),
         since_trigger_us=since_trigger_us,
         longest=longest.kind,
-        reasons=tuple(chain.from_iterable(reasons.values())),
+        reasons=(*_earlier_wait(data, outage, phases), *chain.from_iterable(reasons.values())),
         obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
         stranded=at(next((each.longest.begin_us for each in phases if each.kind is PhaseKind.NOWHERE_TO_RUN), None)),
         ended_by=_ending(data, incident, outage, phases) if outage.end else None,
@@ -105,6 +105,22 @@ def _stretch_to_explain(phase: OutagePhase, outage: ServiceOutage) -> PhaseStret
     if outage.end is None and phase.kind is PhaseKind.NOWHERE_TO_RUN:
         return phase.last._replace(begin_us=phase.last.end_us)
     return phase.longest
+
+
+def _earlier_wait(data: ClusterData, outage: ServiceOutage, phases: Sequence[OutagePhase]) -> Iterator[Statement]:
+    """Yield why a service that is still down had nowhere to run for longest, if that was for other reasons than now."""
+    waits = (phase.longest for phase in phases if phase.kind is PhaseKind.NOWHERE_TO_RUN and outage.end is None)
+    for wait in waits:
+        span = wait.begin_us, wait.end_us
+        obstacles = obstacles_during(data, outage, span) if wait.end_us != data.window_us[1] else []
+        if any(fact.end and fact.follows is None for fact in obstacles):
+            text = Phrase(
+                "Until {time}, {service} had nowhere to run: {why}",
+                time=time_formatter(data)(min(wait.end_us, *(fact.span[1] for fact in obstacles))),
+                service=outage.service,
+                why=Phrase.joined((reason.text for reason in why_nowhere(data, outage, span)), "; "),
+            )
+            yield statement_of(text, obstacles)
 
 
 def _is_notable(phase: OutagePhase, weight_us: int) -> bool:

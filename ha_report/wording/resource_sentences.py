@@ -214,6 +214,8 @@ def _describe_ban(slots: Slots) -> Phrase:
 
 
 def _describe_ban_end(slots: Slots) -> Phrase:
+    if slots.fact.how != "constraint":  # they expired, or somebody cleared them
+        return Phrase("Past failures stopped keeping {resources} off {node|all nodes} {when|}", **slots.words)
     return Phrase("The ban of {resources} from {node|all nodes} ended {when|}", **slots.words)
 
 

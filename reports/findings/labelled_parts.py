@@ -57,10 +57,9 @@ def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
 
 def parts_not_in_state_lines(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
     """Return the explanation without the impact that the state lines already report."""
-    reported_facts = {fact for line in summary.state_lines if line.kind == "bad" for fact in line.facts}
 
     def is_reported(part: Part) -> bool:
-        return part.aspect is Aspect.IMPACT and bool(part.facts) and reported_facts.issuperset(part.facts)
+        return part.aspect is Aspect.IMPACT and bool(part.facts) and summary.wrong_now.issuperset(part.facts)
 
     return _without_parts(labelled_parts(subject), is_reported)
 

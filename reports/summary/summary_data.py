@@ -122,6 +122,11 @@ class Summary:
         return tuple(finding for finding in self.findings if finding is not self.verdict.finding)
 
     @cached_property
+    def wrong_now(self) -> frozenset[str]:
+        """The ids of the facts that the state lines report as bad."""
+        return frozenset(fact for line in self.state_lines if line.kind == "bad" for fact in line.facts)
+
+    @cached_property
     def in_local_time(self) -> "Self":
         """A copy with all times, including those in sentences, in the time zone of the cluster's logs."""
         return in_zone(self, self.zone)

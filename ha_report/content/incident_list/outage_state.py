@@ -10,10 +10,9 @@ from reports.summary.summary_data import Summary
 
 def with_outage_states(summary: Summary, entries: tuple[IncidentEntry, ...]) -> tuple[IncidentEntry, ...]:
     """Return the entries, with the state of each that has an outage."""
-    wrong_now = {fact for line in summary.state_lines if line.kind == "bad" for fact in line.facts}
 
     def completed(entry: IncidentEntry) -> IncidentEntry:
-        return entry._replace(state=_state(summary, entry, wrong_now), has_partial_course=_is_partial(entry))
+        return entry._replace(state=_state(summary, entry), has_partial_course=_is_partial(entry))
 
     return tuple(completed(entry) if entry.downtimes else entry for entry in entries)
 
@@ -23,8 +22,8 @@ def _is_partial(entry: IncidentEntry) -> bool:
     return phases_us + ROUNDING < likely_length_us(entry.so_far or entry.downtimes[0][1])
 
 
-def _state(summary: Summary, entry: IncidentEntry, wrong_now: set[str]) -> OutageState:
-    current = [link for link in entry.account if not wrong_now.isdisjoint(link.statement.facts)]
+def _state(summary: Summary, entry: IncidentEntry) -> OutageState:
+    current = [link for link in entry.account if not summary.wrong_now.isdisjoint(link.statement.facts)]
     lasting = [link for link in entry.account if link.holds and link.is_outage]
     is_open = entry.downtimes[0][1].latest_us is None
     # An incident lasts while a node awaits its fencing, although the service may be back.

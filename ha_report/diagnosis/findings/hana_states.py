@@ -139,7 +139,10 @@ def _unregistered(data: ClusterData, database: HanaDatabase, former: HanaSite, p
         )
         if any(not is_cleaned_up(data, failure) for failure in failures_at(data, database.name, former.node)):
             steps += (
-                Phrase("Otherwise clear the failure, so that the agent starts on {former} and registers it:", **words),
+                Phrase(
+                    "If {former} has no changes to save, clear the failure, so that the agent starts there and registers it:",
+                    **words,
+                ),
                 Command(cleanup(data, database.name, former.node).text, "destroys"),
             )
     elif parameters:

@@ -69,8 +69,12 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
 
 def double_run_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     """Yield the times at which resources ran on two nodes as a result of the fault."""
-    for facts in group_similar(filter(_is_past_double_run, incident.troubles[1:])):
-        statement = describe_start(facts, time_formatter(data))
+    runs = filter(_is_past_double_run, incident.troubles[1:])
+    repeats = grouped(runs, lambda fact: (fact.resource, fact.node, fact.others))
+    for facts in _with_similar_joined(list(repeats.values())):
+        is_repeated = len(facts) > 1 and facts[0].resource == facts[1].resource
+        describe = describe_recurrence if is_repeated else describe_start
+        statement = describe(facts, time_formatter(data))
         yield link_of(LinkRole.AFTERMATH, facts[0].begin, statement, facts)._replace(states_time=True)
 
 

@@ -143,7 +143,7 @@ def test_a_service_that_died_has_its_failure_cleared_on_each_node_that_it_died_o
 
 def test_a_bar_that_failure_timeout_has_ended_is_not_said_to_last():
     [died] = errors(diagnosed_copy(DATA / "service-died" / "positive-expired"))
-    assert "The ban of r_app from node01 ended at 13:59:27." in died.cause
+    assert "Past failures stopped keeping r_app off node01 at 13:59:27." in died.cause
     assert "until a clean-up" not in died.cause
 
 

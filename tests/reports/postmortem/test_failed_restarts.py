@@ -141,6 +141,8 @@ def test_a_row_keeps_the_error_in_the_middle_of_a_message(error):
     assert short_title(Phrase("{label}: {text}", label="web", text=message), 60).endswith(f"failed ({error} …)")
 
 
-@pytest.mark.parametrize(("how", "said"), [("constraint", "The ban of web"), (None, "The cluster allowed web back")])
+@pytest.mark.parametrize(
+    ("how", "said"), [("constraint", "The ban of web"), (None, "Past failures stopped keeping web off")]
+)
 def test_only_a_constraint_ends_as_a_ban(how, said):
     assert describe_end([Fact(FactKind.BANNED, at(1), at(2), "web", "node01", how=how)]).text.startswith(said)
