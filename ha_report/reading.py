@@ -255,7 +255,7 @@ def _uncollected_caveats(manifests: list[_BundleContents], readings: Readings) -
     nodes = [node for _, manifest, _ in manifests for node in manifest.nodes]
     unreachable = {node.name for node in nodes if node.state == bundle_format.UNREACHABLE}
     if missing := sorted(unreachable.difference(entry.node for entry in readings.inputs)):
-        yield Phrase("the files of {nodes} are missing: they could not be collected", nodes=first_names(missing))
+        yield bundle_format.uncollected_caveat(missing)
 
 
 def _record_absent_files(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:

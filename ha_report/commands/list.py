@@ -89,6 +89,7 @@ def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
         Phrase("{label}: {text}", label=Phrase("Also found"), text=finding.title)
         for finding in findings_by_number(data, findings).get(None, ())
         if finding.severity == "error" or finding.claim.topic is Topic.MISSING_DATA
+        if not finding.claim.repeats_caveat
     ]
     period, services = covered_period(data, asked), None
     try:

@@ -72,7 +72,8 @@ class _Comparison:
             clues.insert(0, self._clue(own, rights, own.source, other.source))
         if clues:
             return clues
-        return [clue for clue in self._change_clues(own) if not (clue.is_minor and self._works_on_peer(own, other))]
+        changes = (clue._replace(is_change=True) for clue in self._change_clues(own))
+        return [clue for clue in changes if not (clue.is_minor and self._works_on_peer(own, other))]
 
     def _works_on_peer(self, own: PathStatus, other: PathStatus | None) -> bool:
         """Say whether the resource has started on the other node, where the path had the same owner and mode."""

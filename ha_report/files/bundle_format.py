@@ -15,6 +15,7 @@ from typing import Any
 
 from ha_report.errors import UserError
 from ha_report.files.destination import write_private
+from ha_report.translation import Phrase
 
 SCHEMA = "ha-report-bundle/1"
 MANIFEST = "manifest.json"
@@ -217,6 +218,11 @@ def _missing_messages(node: NodeRecord) -> list[str]:
 def first_names(names: Sequence[str], limit: int = MAX_NAMED) -> str:
     """Join the first names with commas, adding "and N more" for the rest."""
     return ", ".join(names[:limit]) + (f" and {len(names) - limit} more" if len(names) > limit else "")
+
+
+def uncollected_caveat(nodes: Sequence[str]) -> str:
+    """Say that a collection got nothing from some nodes."""
+    return Phrase("the files of {nodes} are missing: they could not be collected", nodes=first_names(sorted(nodes)))
 
 
 def is_bundle(folder: Path) -> bool:

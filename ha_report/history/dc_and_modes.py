@@ -71,8 +71,11 @@ def dc_times(data: ClusterData, node: str, periods: Iterable[NodePeriod]) -> lis
         elif source and not is_dc:
             spans.append(Span(time_us, END_OF_TIME, "dc", source))
     other_dc_times = [event.time_us for event in timed_events_of(data, "dc-set", "second-dc") if event.node != node]
+    rival_takeovers = [event.time_us for event in timed_events_of(data, "dc-takeover") if event.writer != node]
 
     def is_same_term(run: list[Span], span: Span) -> bool:
+        if any_between(rival_takeovers, run[-1].begin_us + 1, span.begin_us):
+            return False  # this election decided between two DCs
         gap_us = span.begin_us - run[-1].end_us
         return gap_us <= ROUNDING or (
             gap_us <= DC_GAP and not any_between(other_dc_times, run[-1].end_us, span.begin_us)

@@ -103,6 +103,7 @@ class Claim(NamedTuple):
     setting: str | None = None  # the name of the option or parameter that it objects to
     cure: tuple[str, ...] = ()  # the steps without which a clean-up would only repeat its failures
     waits_for: tuple[str, ...] = ()  # ids of the failures that its remedy cleans up, but another claim explains
+    repeats_caveat: bool = False  # a caveat beside the answer already names this gap in the data
 
     @property
     def is_about_future(self) -> bool:

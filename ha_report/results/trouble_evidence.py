@@ -17,6 +17,7 @@ class Clue(NamedTuple):
     is_minor: bool = False  # neither a complaint nor about the service
     place: int | None = None  # among the clues that outputs show with a finding, the best first; None: not shown
     node: str | None = None  # that logged it, if the trouble is on several nodes
+    is_change: bool = False  # it differs from how it was before, not from another node
 
 
 class TroubleEvidence(NamedTuple):

@@ -51,7 +51,7 @@ def with_clues(
     def place(entry: _Entry) -> tuple[int, int]:
         """Put the finding's own quotation where it stands in the passage."""
         numbers = (passage[line] for line in entry.part.proof if entry.aspect is Aspect.SAID and line in passage)
-        default_place = -1 if entry.part in told else len(passage)
+        default_place = -1 if entry.part in told or entry.label == LABELS[Aspect.CHANGED] else len(passage)
         return list(Aspect).index(entry.aspect), next(numbers, default_place)
 
     runs = groupby(sorted(entries, key=place), lambda entry: entry[:2])
@@ -66,7 +66,7 @@ def parts_beside_proof(subject: Finding | Verdict, summary: Summary) -> list[Lab
 
 
 def _entry_of(name: str, clue: Clue, evidence: TroubleEvidence) -> _Entry:
-    aspect = _ASPECTS[name]
+    aspect = Aspect.CHANGED if clue.is_change else _ASPECTS[name]
     if clue.program is None:
         sentence = with_words(clue.text, _short_value)
         if name == "done":

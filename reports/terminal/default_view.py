@@ -216,7 +216,7 @@ def _note_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     notes = unread_file_notes(report)
     if report.verdict.finding:
         gaps = (finding for finding in report.other_findings if finding.claim.topic is Topic.MISSING_DATA)
-        notes[:0] = [gap.title for gap in gaps if gap not in report.also_found]
+        notes[:0] = [gap.title for gap in gaps if gap not in report.also_found and not gap.claim.repeats_caveat]
     for text in notes[:MAX_NOTES]:
         yield from terminal.wrapped(text, "! ", "  ")
     if (more := len(notes) - MAX_NOTES) > 0:

@@ -13,6 +13,7 @@ from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.evidence.voice import voice_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.logs.lines.gathered_sections import gathered_sections
 from ha_report.logs.lines.named_things import Error
 from ha_report.translation import Phrase
 from ha_report.troubles.model import TimeRange
@@ -71,4 +72,15 @@ def _line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], failed_us: int) ->
         return None
     pattern = re.compile(rf"\[(?:{numbers})\]: |(?:process|PID:?) (?:{numbers})\b")
     messages = inquiry.evidence.logged(TimeRange(failed_us - ACTIVITY_LOOK_BACK, failed_us), pattern.search)
-    return next((message.source for message in messages if voice.wrote(message)), None)
+    source = next((message.source for message in messages if voice.wrote(message)), None)
+    return source or _line_of_last_start(inquiry, voice.unit, pattern)
+
+
+def _line_of_last_start(inquiry: Inquiry, unit: str | None, pattern: re.Pattern[str]) -> Source | None:
+    """Return a matching line that a unit's processes wrote at its last start before the logs begin."""
+    if unit is None:
+        return None
+    for line in gathered_sections(inquiry.data, inquiry.node, "last_starts.txt").get(unit, ()):
+        if pattern.search(line.text) and inquiry.data.fields_of(line.text).program != "systemd":
+            return Source(line.file, line.line)
+    return None

@@ -84,6 +84,8 @@ def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Find
 def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> bool:
     """Say whether a finding of an incident is about its beginning, and not about what came of that."""
     onset, signs, troubles = _indexed_troubles(data, incident.number)
+    if _may_follow_fencing(incident, finding):
+        return False
     if (
         incident.number is None or not onset or onset[0].time_us is None or onset[0].how == Onset.UNKNOWN.value
     ):  # nothing shows what came first
@@ -104,6 +106,14 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
         return False  # it only tells how the resource fared after the failure
     placing = (fact_id for fact_id in finding.claim.placed_by if fact_id not in finding.claim.sequel_to)
     return not _opening_facts(data, incident.number).isdisjoint(placing)
+
+
+def _may_follow_fencing(incident: Incident, finding: Finding) -> bool:
+    """Say whether a daemon's error has no time, so that it may be from after the dated fencing of its node."""
+    if finding.time or finding.claim.topic is not Topic.MESSAGE or finding.claim.facts:
+        return False
+    fencings = (fact for fact in incident.troubles if fact.kind is FactKind.FENCED)
+    return any(fact.node == finding.node and fact.time_us is not None for fact in fencings)
 
 
 @per_window

@@ -306,7 +306,7 @@ def _create_steps(service: UnitInquiry, path: str) -> tuple[str, ...]:
 def _user_fault(service: UnitInquiry, user: UnitSetting) -> Fault | None:
     fault = probe_account(service.inquiry, user.value).fault_with(CERTAIN)
     if fault and service.differs_on_peer("User"):
-        fault = fault._replace(fix=service.inquiry.on_node(*service.undo_steps(user)))
+        fault = fault._replace(fix=service.inquiry.on_node(*service.undo_steps(user)), verify=())
     if not fault:
         return None
     return _with_setting(service, fault._replace(confidence=CERTAIN), user)

@@ -11,6 +11,7 @@ from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.time_tolerances import LOG_LAG
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.files.bundle_format import uncollected_caveat
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.numerals import whole_number
 from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
@@ -52,13 +53,14 @@ def log_gap(data: ClusterData) -> Iterator[Finding]:
             title = Phrase("The logs have no cluster messages from {missing}", missing=listed(missing))
         else:
             title = Phrase("No logs from {missing} were read", missing=listed(missing))
-        yield _gap_finding(
+        gap = _gap_finding(
             title,
             "",
             missing[0],
             (Phrase("Collect the logs from {missing} too, and analyze them all together.", missing=listed(missing)),),
             Phrase("What happened on {missing} is known only from the other nodes' logs.", missing=listed(missing)),
         )
+        yield gap._replace(claim=gap.claim._replace(repeats_caveat=uncollected_caveat(missing) in data.caveats))
     for failure in failures(data):
         if failure.node in logs and failure.time_us is not None and not _covers(logs[failure.node], failure.time_us):
             yield _gap_finding(
