@@ -51,7 +51,7 @@ class AccountPicture(NamedTuple):
     bar: OutageBar | None
     notes: list[tuple[str, str]]  # labels and texts on what took the time
     shows_no_outage: bool
-    dates_headline: bool  # it has when a node was lost, whereas the finding has when that was noticed
+    dates_headline: bool  # it has when a node or the quorum was lost, which the badge would date later
 
 
 def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) -> AccountPicture | None:
@@ -76,10 +76,14 @@ def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) ->
         bar=bar,
         notes=notes,
         shows_no_outage=not (bar or report.state.outages or any(link.is_outage for link in entry.account)),
-        dates_headline=any(
-            link.kind is FactKind.ABSENT and link.title == verdict.headline and link.time.time_us for link in links
-        ),
+        dates_headline=any(link.time.time_us and _is_loss_in_headline(link, verdict) for link in links),
     )
+
+
+def _is_loss_in_headline(link: AccountLink, verdict: Verdict) -> bool:
+    if link.kind is FactKind.NO_QUORUM:
+        return link.role is LinkRole.FAULT and verdict.finding is None
+    return link.kind is FactKind.ABSENT and link.title == verdict.headline
 
 
 def parts_beside_picture(report: Report, subject: Finding | Verdict, entry: IncidentEntry) -> list[LabelledParts]:

@@ -13,7 +13,7 @@ from ha_report.history.absences import Onset
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import fault_finding, is_about_fault, telling_findings
-from ha_report.incidents.account.model import AccountLink, IncidentAccount
+from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import course_of
 from ha_report.incidents.model import Incident
@@ -22,6 +22,7 @@ from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Finding
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 from ha_report.wording.statements import Statement
 from reports.summary.summary_data import Verdict
 
@@ -73,11 +74,17 @@ def _is_mere_background(data: ClusterData, fault: Finding, later: Finding) -> bo
 
 
 def opening_statement(account: IncidentAccount) -> Statement:
-    """Return the fault; if nothing failed, with what left the service with nowhere to run."""
+    """Return the fault; if nothing failed, with what cost the quorum or left the service with nowhere to run."""
     fault, course = account.fault.link, account.course
     if fault.kind in OUTAGES and course.obstacles:
         last = course.obstacles[-1]
         return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
+    stopped = [link.node for link in account.links if link.role is LinkRole.TRIGGER and link.node]
+    if fault.kind is FactKind.NO_QUORUM and stopped:
+        text = Phrase(
+            "{what} after the cluster was stopped on {nodes}", what=fault.statement.text, nodes=listed(stopped)
+        )
+        return fault.statement._replace(text=text)
     return fault.statement
 
 

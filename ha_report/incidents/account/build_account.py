@@ -87,10 +87,10 @@ def _precedes(link: AccountLink, fault: AccountLink) -> bool:
 
 
 def _untold(links: Iterable[AccountLink], told: Iterable[AccountLink]) -> Iterator[AccountLink]:
-    """Yield the links that have a new fact.  The scheduler's reasons have none of their own, and always count."""
+    """Yield the links that have a new fact, or the end of one.  The scheduler's reasons always count."""
     facts = {fact for link in told for fact in link.statement.facts}
     for link in links:
-        if link.kind in OUTAGES or not facts.issuperset(link.statement.facts):
+        if link.kind in OUTAGES or link.tells_end or not facts.issuperset(link.statement.facts):
             facts.update(link.statement.facts)
             yield link
 

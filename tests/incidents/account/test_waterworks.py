@@ -21,7 +21,8 @@ def report_on(case):
 def test_an_outage_in_which_nothing_failed_is_the_headline():
     report = report_on("quorum-two-admins")
     assert (report.told, report.verdict.is_healthy) == (1, False)
-    assert "quorum" in report.verdict.sentence
+    assert all(word in report.verdict.sentence for word in ("quorum", "node02", "node03"))
+    assert [link.node for link in report.told_incident.account if link.is_decisive] == ["node03"]
     assert "do not establish" not in render(report)
 
 
