@@ -40,8 +40,8 @@ def overlooked_incident(data: ClusterData, verdict: Verdict, state: ServiceState
     """Return the last unplanned outage, if the headline tells of no trouble.  Nothing need have failed for one."""
     if verdict.severity == "error" or told_incident(data, verdict):
         return None
-    is_risk = verdict.finding is not None and verdict.finding.claim.is_about_future
-    if state.has_trouble or (verdict.severity == "warning" and not is_risk):
+    warns = verdict.severity == "warning" and verdict.finding and not verdict.finding.claim.is_about_future
+    if warns or state.has_trouble or state.out_of_sync or state.drbd_degraded:
         return None  # what is wrong now leads
     for incident in reversed(incidents_of(data)):
         was_down = any((outage.length.earliest_us or 0) >= QUICK_RECOVERY for outage in incident.outages)

@@ -13,9 +13,10 @@ CRON_PROGRAMS = r"CROND?|crond?|/USR/SBIN/CRON"
 CRON_RECORD = r"\((?P<user>\S+)\) CMD(?P<end>END)? \("  # how the message of a job's start or end begins
 _CRON_JOB = lazy_compile(rf"{CRON_RECORD}(?P<command>.+)\)")
 _SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
-_QUOTED_OR_SEPARATOR = lazy_compile(r""""[^"]*"|'[^']*'|(&&|\|\||;)""")
-_PROGRAM = lazy_compile(r"""[\s({]*(?:then\s+)?(?:\w+=(?:"[^"]*"|'[^']*'|[^\s"']*)\s+)*["']?([^\s"')=]+)""")
-_GUARDS = frozenset({"[", "[[", "test", "if", "cd", "command", "export", "."})  # commands that only prepare the job
+_QUOTED = r""""[^"]*"|'[^']*'|`[^`]*`|\$\([^()]*\)"""  # and substituted commands
+_QUOTED_OR_SEPARATOR = lazy_compile(rf"{_QUOTED}|(&&|\|\||;)")
+_WORD = lazy_compile(rf"(?:{_QUOTED}|\S)+")
+_GUARDS = frozenset({"[", "[[", "test", "if", "cd", "-v", "export", "."})  # only prepare the job; "-v" is "command -v"
 _JOB_LINE = lazy_compile(r"(?i:crond?)\[|systemd\[1\]: (?:[A-Za-z ]{0,16} )?[\w@.:-]+\.service")
 _UNIT_JOB = lazy_compile(r"(?P<verb>Starting|Started|Stopping|Reloading) (?P<unit>[\w@.:-]+\.(?:service|mount))\b")
 _UNIT_END = lazy_compile(
@@ -36,8 +37,14 @@ class CronJob(NamedTuple):
         if script := _SCRIPT.search(self.command):
             return posixpath.basename(script[0].rstrip("/"))
         commands = _QUOTED_OR_SEPARATOR.sub(lambda found: "\n" if found[1] else found[0], self.command).split("\n")
-        programs = (program[1] for program in map(_PROGRAM.match, commands) if program)
+        programs = filter(None, map(_program_of, commands))
         return next((posixpath.basename(program) for program in programs if program not in _GUARDS), self.command)
+
+
+def _program_of(command: str) -> str | None:
+    """Return the first word of a simple command that is neither an assignment nor a prefix."""
+    words = (word.strip("(){\"'") for word in _WORD.findall(command) if "=" not in word)
+    return next((word for word in words if word not in ("", "then", "command")), None)
 
 
 class UnitJob(NamedTuple):

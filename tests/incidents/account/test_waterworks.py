@@ -4,10 +4,14 @@ import tarfile
 
 import pytest
 
+from ha_report.content.summary.told_incident import overlooked_incident
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.present_state import present_state
 from reports.postmortem.as_markdown import render
+from reports.summary.summary_data import Verdict
 from tests.reports.postmortem.web_cluster import report_of
+from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
@@ -24,6 +28,12 @@ def test_an_outage_in_which_nothing_failed_is_the_headline():
     assert all(word in report.verdict.sentence for word in ("quorum", "node02", "node03"))
     assert [link.node for link in report.told_incident.account if link.is_decisive] == ["node03"]
     assert "do not establish" not in render(report)
+
+
+def test_a_doubt_without_a_finding_does_not_hide_that_outage():
+    with data_of(ROOT / "tests/data/waterworks/08-quorum-two-admins/in") as data:
+        doubt = Verdict("An old fail count remains", "warning", None, None, None)
+        assert overlooked_incident(data, doubt, present_state(data)).number == 1
 
 
 def test_a_node_that_is_still_down_leads_over_that_outage(tmp_path):
