@@ -24,6 +24,20 @@ def is_outside_view(data: ClusterData, node: str | None, time_us: int | None) ->
     return any(_has_not_met(data, node, peer, time_us) and _keeps_quorum(data, peer, time_us) for peer in peers)
 
 
+def is_of_outdated_view(data: ClusterData, event: Event) -> bool:
+    """Say whether a line is from a run of the scheduler without quorum, which its node has regained for good.
+
+    Such a run can end a moment after the return of quorum.
+    """
+    if event.writer is None or event.time_us is None:
+        return False
+    complaint, _ = _around(written_by(data, event.writer, ("no-quorum",)), event.time_us)
+    if complaint is None or complaint.program != event.program or time_or_end(complaint) < event.time_us - ROUNDING:
+        return False
+    changes = written_by(data, event.writer, ("quorum",))
+    return bool(changes) and changes[-1].value in _QUORATE and time_or_end(changes[-1]) >= event.time_us - ROUNDING
+
+
 def _is_cut_off_from_quorum(data: ClusterData, node: str, time_us: int) -> bool:
     index = bisect_right(partitions(data), time_us + CLOCK_SKEW, key=attrgetter("begin_us"))
     if not index:

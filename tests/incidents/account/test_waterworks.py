@@ -36,22 +36,36 @@ def test_a_doubt_without_a_finding_does_not_hide_that_outage():
         assert overlooked_incident(data, doubt, present_state(data)).number == 1
 
 
-def test_a_node_that_is_still_down_leads_over_that_outage(tmp_path):
+def report_on_journals(folder, keeps, nodes=("node01", "node02", "node03")):
+    """Report on some lines of the journals of that outage."""
     with tarfile.open(ROOT / "tests/data/waterworks/08-quorum-two-admins/in/bundle.tar.xz") as bundle:
-        journals = {
-            member.name.split("/")[-2]: bundle.extractfile(member).read().decode().splitlines(keepends=True)
-            for member in bundle
-            if member.name.endswith("/journal.log")
-        }
-    for node, lines in journals.items():
-        (tmp_path / node).mkdir()
-        before_return = (
-            line for line in lines if line[11:19] < "19:24:20" or ("Result of" in line and "node02" not in line)
-        )
-        (tmp_path / node / "journal.log").write_text("".join(before_return))
-    report = report_of(tmp_path)
+        for node in nodes:
+            [member] = (member for member in bundle if member.name.endswith(f"{node}/journal.log"))
+            lines = bundle.extractfile(member).read().decode().splitlines(keepends=True)
+            (folder / node).mkdir()
+            (folder / node / "journal.log").write_text("".join(filter(keeps, lines)))
+    return report_of(folder)
+
+
+def is_without_return_of_node02(line):
+    return line[11:19] < "19:24:20" or ("Result of" in line and "node02" not in line)
+
+
+def test_a_node_that_is_still_down_leads_over_that_outage(tmp_path):
+    report = report_on_journals(tmp_path, is_without_return_of_node02)
     assert not report.incidents[0].lasts
     assert (report.verdict.finding.rule, report.verdict.finding.node) == ("node-shutdown", "node02")
+
+
+def test_a_scheduler_that_lags_behind_the_return_of_quorum_is_not_believed(tmp_path):
+    report = report_on_journals(tmp_path, bool)
+    assert report.told == 1
+    assert "lone-report" not in [finding.rule for finding in report.findings]
+
+
+def test_the_log_of_a_node_that_left_does_not_prove_that_all_did(tmp_path):
+    report = report_on_journals(tmp_path, is_without_return_of_node02, ["node02"])
+    assert "all nodes" not in report.verdict.sentence
 
 
 def test_a_fatal_error_is_no_rule_and_its_repair_is_told_once():

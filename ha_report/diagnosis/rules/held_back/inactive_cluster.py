@@ -7,8 +7,15 @@ Source: votequorum(5) of corosync: wait_for_all, which two_node turns on; `are_w
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import is_user_service, known_nodes, property_source, stack_facts
-from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.config.lookups import (
+    configurations,
+    corosync_node_list,
+    is_user_service,
+    known_nodes,
+    property_source,
+    stack_facts,
+)
+from ha_report.cluster.event_lookups import events_of, quotes, written_by
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.cluster.nodes.node_views import last_views
@@ -60,6 +67,9 @@ def cluster_stopped_findings(data: ClusterData) -> Iterator[Finding]:
     }
     if len(nodes) < 2 or len(ends) < len(nodes) or any(view.shows_itself_as_member for view in last_views(data)):  # noqa: PLR2004 - one node is not a cluster
         return
+    has_node_list = data.snapshots or any(configurations(data)) or corosync_node_list(data)
+    if not has_node_list and not all(written_by(data, node, ("stack-stopped",)) for node in nodes):
+        return  # one node's log need not name all its peers
     times = [end.begin_us for end in ends.values() if end.is_exact and end.begin_us is not None]
     down = [name for name in stopped_everywhere(data) if is_user_service(data, name)]
     trouble = trouble_of_refusal(

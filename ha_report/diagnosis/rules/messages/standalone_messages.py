@@ -12,6 +12,7 @@ from ha_report.cluster.event_lookups import cluster_events, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.cluster.nodes.ended_units import is_about_other_unit
 from ha_report.cluster.nodes.fencing import fencing_succeeded
+from ha_report.cluster.nodes.outside_views import is_of_outdated_view
 from ha_report.diagnosis.advice import clear_bans
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.pasted_lines import is_at_the_end
@@ -109,7 +110,7 @@ def _is_still_relevant(data: ClusterData, event: Event) -> bool:
         return False
     if is_about_other_unit(data, event.program, event.text) and not _ends_log_without_cluster(data, event):
         return False
-    if is_cured_by_change(data, event):
+    if is_cured_by_change(data, event) or is_of_outdated_view(data, event):
         return False
     source = Source(event.file, event.line)
     return not (
