@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.times import TimeWord
+from ha_report.times import TimeWord, instant
 from ha_report.translation import Phrase
 from ha_report.wording.times import for_how_long
 from reports.content.report_data import Report
@@ -41,7 +41,8 @@ def other_incident_lines(report: Report, terminal: Terminal, *, has_titles: bool
         if not has_titles and entry.downtimes and (length := for_how_long(entry.downtimes[0][1])):
             words[1] = Phrase("{what}, down {length}", what=services_text(entry), length=length)
         if time_us := entry.begin.time_us:
-            words.insert(1, TimeWord(time_us, dated=common_day(report.window) is None, zone=report.zone))
+            is_other_day = instant(time_us).astimezone(report.zone).date() != common_day(report.window)
+            words.insert(1, TimeWord(time_us, dated=is_other_day, zone=report.zone))
         yield from terminal.wrapped(Phrase.joined(words), "  ", "    ")
     if report.incident_count > len(report.incidents):
         text = Phrase("ha-report list shows all {count}.", count=f"{report.incident_count:,}")

@@ -9,6 +9,7 @@ from ha_report.commands.main import main
 from reports.html.account_picture import picture_of
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import report_of
+from tests.support.all_cases import each_case
 from tests.support.paths import ROOT
 
 MORNING = demo.path("morning")
@@ -110,3 +111,8 @@ def test_the_picture_ends_as_the_service_does():
     back, down = (report_of(LIVE / case / "in") for case in ("fence-map-swapped", "health-red"))
     assert picture_of(back, back.told_incident, back.verdict).bar.state == "over"
     assert picture_of(down, down.told_incident, down.verdict).boxes[-1].link.is_outage
+
+
+@each_case(["field/faults/list-fence-history-merged"])
+def test_incidents_of_other_days_have_their_dates(case):
+    assert "2025-03-10 15:00:00" in run("show", case.folder).partition("Other incidents")[2]
