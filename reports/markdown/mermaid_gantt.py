@@ -146,7 +146,7 @@ def rows_of(lane: Lane, window: Window, say: Language) -> list[GanttRow]:
     marks = [row for row in mark_rows(lane.marks, window, say) if row.begin not in troubles]
     rows = sorted([*(with_duration(row, window, say) for row in bars), *marks], key=lambda row: row.begin)
     # The first row says where things stood before the troubles.
-    kept = sorted(rows, key=lambda row: not (row.is_trouble or row is rows[0]))[:MAX_IN_SECTION]
+    kept = rows[:1] + sorted(rows, key=lambda row: not row.is_trouble)[:MAX_IN_SECTION]
     return [row for row in rows if row in kept]
 
 

@@ -53,7 +53,7 @@ def test_it_has_the_downtime_of_the_list_and_says_whether_that_is_over(browser, 
     assert texts(browser, ".downtime b") == [*texts(browser, "[aria-selected=true] .soft"), "✓ The outage is over"]
     opened(browser, addresses["outage"])
     assert texts(browser, ".downtime > b") == ["✕ Still down"]
-    assert "node01 is in standby" in "".join(texts(browser, ".links .holds"))
+    assert "node01 in standby" in "".join(texts(browser, ".links .holds"))
     assert "Impact" not in texts(browser, "#verdict dt")
 
 

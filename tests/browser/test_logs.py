@@ -175,7 +175,7 @@ def test_keys_walk_and_unfold_and_the_address_follows(browser, address):
     press(browser, "n")
     until(browser, lambda: browser.current_url.endswith("journal.log:197"))
     press(browser, "p", *[Keys.ARROW_UP] * 4)
-    assert "2 routine lines" in selected(browser)
+    assert "5 routine lines" in selected(browser)
     press(browser, Keys.ENTER)
     assert "routine lines" not in selected(browser)
     assert "journal.log:" in texts(browser, "#selected-line")[0]

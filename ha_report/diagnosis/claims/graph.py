@@ -148,7 +148,8 @@ def preceding_monitor_edges(data: ClusterData, claims: Claims) -> Iterator[Edge]
 def _precedes_with_same_cause(data: ClusterData, monitor: Finding, later: Finding) -> bool:
     is_inherited = any(tested.is_chosen and tested.kind == CauseKind.EARLIER.value for tested in later.claim.tested)
     is_same = _cause_of(data, monitor) is not None and _cause_of(data, monitor) == _cause_of(data, later)
-    return (is_inherited or is_same) and _can_follow(monitor, later)
+    is_soon = 0 <= _seconds_between(monitor, later) <= CONSEQUENCE_FOLLOWS_S
+    return (is_inherited or is_same) and (is_soon or _can_follow(monitor, later))
 
 
 def _cause_of(data: ClusterData, finding: Finding) -> str | None:
@@ -255,7 +256,10 @@ def _was_broken_then(data: ClusterData, cause: Finding, effect: Finding) -> bool
     if _seconds_between(cause, effect) < 0 and operations and operations <= {None, "stop"}:
         return False
     is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
-    return cause.resource != effect.resource and _can_follow(cause, effect, CONSEQUENCE_PRECEDES_S) and not is_over
+    # A shared object ties services that no constraint does, and that therefore have separate incidents.
+    is_near = -CONSEQUENCE_PRECEDES_S <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
+    is_in_time = is_near or _can_follow(cause, effect, CONSEQUENCE_PRECEDES_S)
+    return cause.resource != effect.resource and is_in_time and not is_over
 
 
 def with_outages_of_effects(claims: Claims, causes: Iterable[Edge]) -> dict[int, Finding]:

@@ -99,10 +99,9 @@ def test_a_loss_of_quorum_is_told_once_with_what_people_did():
     assert "quorum" in only_line(section("quorum", "Cause"), "g_onair")
 
 
-def test_the_bars_of_a_chart_have_their_own_lengths_and_reach_the_recovery():
-    bars = re.findall(r"interrupted for (.*) s :crit, .* (\S+)\.\d+", documents("spool-and-ban", 1)["report"])
-    assert sum(float(length) for length, _ in bars) < 41
-    assert bars[-1][1] == "12:59:24"
+def test_failed_starts_do_not_split_the_bar_of_an_outage_which_reaches_the_recovery():
+    bars = re.findall(r"interrupted.* :crit, \S+ (\S+)\.\d+, \S+ (\S+)\.\d+", documents("spool-and-ban", 1)["report"])
+    assert bars == [("12:58:47", "12:59:24")]
 
 
 def test_a_clean_up_that_did_not_help_says_so_and_the_cause_remains():
