@@ -18,7 +18,7 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
-from ha_report.content.summary.build_summary import build_summary
+from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
 from ha_report.errors import CHECK_FAILED
 from ha_report.incidents.choice import chosen_incident
@@ -59,7 +59,7 @@ class ViewOptions(NamedTuple):
         options.refuse_check_with_nagios(form, check=self.check)
 
 
-class Answer(NamedTuple):
+class Printout(NamedTuple):
     """A report that is ready to be printed."""
 
     text: str
@@ -128,7 +128,7 @@ def show(
 
 def answer_on(
     data: ClusterData, view: ViewOptions, chosen: Incident | None = None, arguments: Sequence[str] = ()
-) -> Answer:
+) -> Printout:
     """Diagnose a cluster whose files are open.  With `arguments`, another command reads the same files."""
     diagnosis, mask = diagnosis_of(data, chosen), Mask(data, secrets=view.redact)
     print_problems(mask.warnings)
@@ -148,10 +148,10 @@ def answer_on(
         text = _full_report(data, diagnosis, chosen, mask, view.language)
     else:
         text = _default_report(data, diagnosis, chosen, mask, view.language, arguments)
-    return Answer(text, status)
+    return Printout(text, status)
 
 
-def print_and_exit(answer: Answer, view: ViewOptions, problems: list[str]) -> None:
+def print_and_exit(answer: Printout, view: ViewOptions, problems: list[str]) -> None:
     """Print an answer and what could not be read; return only if the exit status is 0."""
     screen.print_paged(answer.text, pager=view.pager and not view.brief and view.form == "text")
     exit_with_problems(problems, answer.exit_status)

@@ -11,9 +11,9 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.show import Answer, ViewOptions, answer_on, print_and_exit
+from ha_report.commands.show import Printout, ViewOptions, answer_on, print_and_exit
 from ha_report.commands.status_scope import Scope, has_absent_node, scope_of
-from ha_report.content.summary.build_summary import build_summary
+from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead, UserError
 from ha_report.files.destination import temporary_folder
@@ -97,7 +97,7 @@ def status(
 
 def _examine(
     folder: Path, login: _Login, begin: str | None, view: ViewOptions, choice: str | None
-) -> tuple[Answer, list[str]]:
+) -> tuple[Printout, list[str]]:
     """Return the answer and what it lacks.  If no logs can be had, it rests on the CIB."""
     cib = login.output_of(live_status.CIB_QUERY)
     if not cib:
@@ -119,7 +119,7 @@ def _examine(
             return answer_on(data, view), [*problems, "only the CIB was read", *error.message.splitlines()]
 
 
-def _healthy_answer(data: ClusterData, view: ViewOptions) -> Answer | None:
+def _healthy_answer(data: ClusterData, view: ViewOptions) -> Printout | None:
     """Return the answer if the CIB shows nothing wrong: by default, only the state and the headline."""
     if data.failed_operations:
         return None
@@ -131,7 +131,7 @@ def _healthy_answer(data: ClusterData, view: ViewOptions) -> Answer | None:
     mask = Mask(data)
     summary = mask(summary)
     print_problems(mask.warnings)
-    return Answer("\n".join(state_and_headline(summary, options.terminal(view.language))), None)
+    return Printout("\n".join(state_and_headline(summary, options.terminal(view.language))), None)
 
 
 def _last_fencings(folder: Path, login: _Login) -> dict[str, int]:
@@ -148,7 +148,7 @@ def _last_fencings(folder: Path, login: _Login) -> dict[str, int]:
 
 def _from_logs(
     folder: Path, login: _Login, scope: Scope, cib: bytes | None, view: ViewOptions, choice: str | None
-) -> tuple[Answer, list[str]]:
+) -> tuple[Printout, list[str]]:
     from ha_report.commands.status_gathering import gather  # noqa: PLC0415 - a healthy node needs none of the collector
 
     if screen.supports_escapes(errors=True):
@@ -167,7 +167,7 @@ def _from_logs(
     return answer, [*lacks, *problems]
 
 
-def _with_note(answer: Answer, note: str, view: ViewOptions) -> Answer:
+def _with_note(answer: Printout, note: str, view: ViewOptions) -> Printout:
     """Add a line to the outputs that people read."""
     if view.form not in ("text", "markdown"):
         return answer

@@ -9,6 +9,9 @@ from ha_report.cluster.changes.limits import notes_on_limits
 from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.model.core import NodeState, Source
 from ha_report.cluster.nodes.node_differences import differences_of
+from ha_report.content.answer.headline import older_failures
+from ha_report.content.answer.told_incident import untold_findings
+from ha_report.content.build_summary import base_summary, group_failures
 from ha_report.content.chosen_evidence import with_evidence
 from ha_report.content.context_lines import line_contexts, with_routine_marked
 from ha_report.content.event_importance import change_rows, event_table_of, quoted_rows
@@ -16,9 +19,6 @@ from ha_report.content.incident_list.entries import incident_entries
 from ha_report.content.node_cards import node_cards, stopped_resources
 from ha_report.content.open_cause import time_to_look_at
 from ha_report.content.proof_lines import proofs_of
-from ha_report.content.summary.build_summary import base_summary, group_failures
-from ha_report.content.summary.headline import older_failures
-from ha_report.content.summary.told_incident import untold_findings
 from ha_report.copies.replicated import replicated_resources
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident

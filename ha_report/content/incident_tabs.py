@@ -6,12 +6,12 @@ from datetime import datetime
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import AROUND_INCIDENT
+from ha_report.content.answer.remaining_risks import pressing_findings
+from ha_report.content.answer.told_incident import incident_verdict, leading_finding, untold_findings
+from ha_report.content.build_summary import state_lines_for
 from ha_report.content.chosen_evidence import with_evidence
 from ha_report.content.postmortem.build_postmortem import postmortem_of
 from ha_report.content.story_steps import ranked_story
-from ha_report.content.summary.build_summary import state_lines_for
-from ha_report.content.summary.remaining_risks import pressing_findings
-from ha_report.content.summary.told_incident import incident_verdict, leading_finding, untold_findings
 from ha_report.content.ticket_details import ticket_details
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.story.outdated import is_older_than_logs

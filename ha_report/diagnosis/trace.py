@@ -7,10 +7,10 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.diagnosis.claim_subjects import affected_resources
 from ha_report.diagnosis.claims.ranking import SEVERITIES, Rank
 from ha_report.diagnosis.engine import Diagnosis
 from ha_report.diagnosis.rule_definition import with_shown_confidence
+from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.knowledge.confidence import CONFIDENCES
 from ha_report.results.finding import Finding
 from ha_report.times import utc

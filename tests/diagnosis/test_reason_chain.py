@@ -2,8 +2,8 @@
 
 import pytest
 
-from ha_report.content.summary.build_summary import build_summary
-from ha_report.content.summary.remaining_risks import other_causes
+from ha_report.content.answer.remaining_risks import other_causes
+from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.reading import read_cluster_data

@@ -10,11 +10,11 @@ from ha_report.commands.analyze import analyze
 from ha_report.commands.show import show
 from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.causes.cause import WHO_SENT_THE_SIGNAL, WHY_IT_CRASHED
-from ha_report.diagnosis.claim_subjects import explained_failures
 from ha_report.diagnosis.engine import findings_of
 from ha_report.evidence.gather import LazyEvidence, evidence_on
 from ha_report.incidents.account.fault import fault_finding, is_about_fault
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Basis
 from ha_report.troubles.decided import decided_troubles, trouble_of_finding

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.content.summary.told_incident import leading_finding, opening_statement
+from ha_report.content.answer.told_incident import leading_finding, opening_statement
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import FactKind, ids_of

@@ -6,9 +6,9 @@ from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
+from ha_report.content.answer.healthy_headline import has_logs
+from ha_report.content.answer.past_outages import including_planned_stop
 from ha_report.content.postmortem.scope import PostmortemScope
-from ha_report.content.summary.healthy_headline import has_logs
-from ha_report.content.summary.past_outages import including_planned_stop
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import INTENDED_DOWNTIME, OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of

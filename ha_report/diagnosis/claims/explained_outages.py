@@ -2,13 +2,13 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
-from ha_report.diagnosis.claim_subjects import affected_resources
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended_outages
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.history.run_gaps import is_superseded
+from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.times import microseconds
 

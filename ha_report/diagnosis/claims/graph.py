@@ -20,17 +20,17 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.causes.cause import CauseKind
-from ha_report.diagnosis.claim_subjects import (
-    affected_nodes,
-    affected_resources,
-    explained_failures,
-    involves_node_loss,
-)
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.facts.all_facts import fact_with_id, facts_of_node
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import FactKind, order_of
 from ha_report.history.last_state import is_node_up
+from ha_report.incidents.claim_subjects import (
+    affected_nodes,
+    affected_resources,
+    explained_failures,
+    involves_node_loss,
+)
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.logs.lines.named_things import Message

@@ -14,7 +14,6 @@ from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.diagnosis.advice import cleanup, for_this_cluster
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.network_cards import pasted_card_fault
-from ha_report.diagnosis.claim_subjects import explained_failures
 from ha_report.diagnosis.claims.graph import Edge, Relation, inherit_depth
 from ha_report.diagnosis.claims.recurrences import joined_claims
 from ha_report.diagnosis.findings.from_cause import also_relevant
@@ -26,6 +25,7 @@ from ha_report.facts.model import FactKind
 from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import has_node_list, is_down_now
+from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.message_clarity import Clarity
 from ha_report.logs.lines.message_form import is_mentioned

@@ -14,11 +14,6 @@ from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
 from ha_report.cluster.operations.old_records import may_all_be_recovered
 from ha_report.cluster.time_tolerances import OLD_FINDING
-from ha_report.diagnosis.claim_subjects import (
-    affected_resources,
-    explained_failures,
-    involves_node_loss,
-)
 from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
@@ -31,6 +26,11 @@ from ha_report.history.service_state import down_resources
 from ha_report.history.waiting_resources import waiting_for
 from ha_report.incidents.account.fault import is_about_fault
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.claim_subjects import (
+    affected_resources,
+    explained_failures,
+    involves_node_loss,
+)
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.knowledge.confidence import finding_rank

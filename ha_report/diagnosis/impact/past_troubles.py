@@ -2,13 +2,13 @@
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.claim_subjects import affected_nodes, affected_resources
 from ha_report.diagnosis.impact.corrected_parameters import is_needless_change, without_needless_changes
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state import impaired_resources
+from ha_report.incidents.claim_subjects import affected_nodes, affected_resources
 from ha_report.results.finding import Finding, Topic
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import format_time

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from ha_report.content.summary.headline import verdict_of
+from ha_report.content.answer.headline import verdict_of
 from ha_report.diagnosis.engine import findings_of, rules
 from ha_report.diagnosis.rule_loading import rules_for
 from ha_report.history.service_state import service_state

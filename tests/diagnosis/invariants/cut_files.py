@@ -3,7 +3,7 @@
 import random
 
 from ha_report.cluster.model.core import base_name
-from ha_report.content.summary.state_lines import overall_lines
+from ha_report.content.answer.state_lines import overall_lines
 from ha_report.history.last_state import is_down_now, is_node_up
 from ha_report.history.service_state import service_state
 from tests.support.cluster_data import set_date

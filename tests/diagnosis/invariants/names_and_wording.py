@@ -7,7 +7,7 @@ from dataclasses import replace
 from unittest import mock
 
 from ha_report import translation
-from ha_report.content.summary.build_summary import base_summary
+from ha_report.content.build_summary import base_summary
 from ha_report.history.periods import history_of
 from tests.diagnosis.invariants.differences import differences
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from ha_report.cluster.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot
+from ha_report.content.answer.healthy_headline import coverage_sentences, fail_count_sentences, healthy_verdict
+from ha_report.content.answer.state_lines import state_lines_of
 from ha_report.content.build_report import build_report
-from ha_report.content.summary.healthy_headline import coverage_sentences, fail_count_sentences, healthy_verdict
-from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.history.final_status import Members, NodeOutage
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.results.finding import Claim, Depth

@@ -8,8 +8,8 @@ import re
 import pytest
 
 from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot
+from ha_report.content.answer.state_lines import state_lines_of
 from ha_report.content.build_report import build_report
-from ha_report.content.summary.state_lines import state_lines_of
 from ha_report.history.final_status import Members, NodeOutage
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.wording.phrases import duration_text

@@ -17,7 +17,6 @@ from ha_report.diagnosis.advice import clear_bans
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.pasted_lines import is_at_the_end
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
-from ha_report.diagnosis.claim_subjects import has_only_notices
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, open_fencing, outage_of_drbd
@@ -31,6 +30,7 @@ from ha_report.history.later_recovery import (
     is_during_set_up,
     is_node_accounted_for,
 )
+from ha_report.incidents.claim_subjects import has_only_notices
 from ha_report.knowledge.base import event_symptoms
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.knowledge.model import Symptom

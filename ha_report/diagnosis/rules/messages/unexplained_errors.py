@@ -16,7 +16,6 @@ from ha_report.diagnosis.causes.daemon_problems import explains, symptom_of
 from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.causes.symptom_search import symptom_without_context
-from ha_report.diagnosis.claim_subjects import has_only_notices
 from ha_report.diagnosis.findings.from_cause import also_relevant, decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
@@ -34,6 +33,7 @@ from ha_report.history.later_recovery import (
     is_cured_by_change,
     is_during_set_up,
 )
+from ha_report.incidents.claim_subjects import has_only_notices
 from ha_report.knowledge.base import daemon_symptoms, is_harmless
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom

@@ -23,7 +23,6 @@ from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.symptom_search import symptom_of_failure
-from ha_report.diagnosis.claim_subjects import explained_failures
 from ha_report.diagnosis.findings.from_failures import (
     cleanup_commands,
     cleanup_steps,
@@ -39,6 +38,7 @@ from ha_report.diagnosis.rules.operations.silent_agents import (
     simultaneous_failure_parts,
 )
 from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.results.finding import Basis, Claim, Depth, Finding
 from ha_report.translation import Phrase

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import LONG_AGO
-from ha_report.content.summary.healthy_headline import (
+from ha_report.content.answer.healthy_headline import (
     fail_count_sentences,
     no_failure_verdict,
     snapshot_problem_sentences,
@@ -33,7 +33,7 @@ def verdict_of(
     explained = {(finding.resource, finding.node) for finding in (*old_records, *outdated)}
     current = [group for group in failure_groups if (group.first.resource, group.first.node) not in explained]
     if current:
-        from ha_report.content.summary.unexplained_headline import failures_verdict  # noqa: PLC0415 - a rule nearly always has a finding
+        from ha_report.content.answer.unexplained_headline import failures_verdict  # noqa: PLC0415 - a rule nearly always has a finding
 
         return failures_verdict(data, current)
     problems = [*snapshot_problem_sentences(data), *fail_count_sentences(data, explained)]

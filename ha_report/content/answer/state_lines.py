@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_GATHERING
-from ha_report.content.summary.past_outages import recovered_lines
+from ha_report.content.answer.past_outages import recovered_lines
 from ha_report.facts.all_facts import facts_of, facts_of_node
 from ha_report.facts.lasting_facts import (
     facts_at_end,

@@ -97,7 +97,7 @@ def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
     names = resources_without_replica(data)
     gaps = lasting_gaps(data)
     if has_hana(data):
-        from ha_report.content.summary.hana_takeover import takeover_lines  # noqa: PLC0415 - only for HANA
+        from ha_report.content.answer.hana_takeover import takeover_lines  # noqa: PLC0415 - only for HANA
 
         lines = takeover_lines(data, names)
         yield from lines.values()

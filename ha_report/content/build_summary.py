@@ -4,16 +4,16 @@ from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import FailedOperation, base_name
-from ha_report.content.node_cards import node_names
-from ha_report.content.summary.headline import verdict_of
-from ha_report.content.summary.healthy_headline import has_logs
-from ha_report.content.summary.remaining_risks import (
+from ha_report.content.answer.headline import verdict_of
+from ha_report.content.answer.healthy_headline import has_logs
+from ha_report.content.answer.remaining_risks import (
     pressing_findings,
     remaining_risk_lines,
     resources_without_replica,
 )
-from ha_report.content.summary.state_lines import state_lines_of
-from ha_report.content.summary.told_incident import incident_verdict, overlooked_incident, told_incident, with_fault
+from ha_report.content.answer.state_lines import state_lines_of
+from ha_report.content.answer.told_incident import incident_verdict, overlooked_incident, told_incident, with_fault
+from ha_report.content.node_cards import node_names
 from ha_report.history.last_state import is_down_now, resource_location
 from ha_report.history.service_state import down_resources
 from ha_report.history.service_state_model import FailingDaemon, ServiceState

@@ -8,7 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.nodes.drbd_status import devices_in_sync
-from ha_report.content.summary.state_lines import count_lines
+from ha_report.content.answer.state_lines import count_lines
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import stopped_everywhere

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY
-from ha_report.content.summary.headline import finding_verdict
+from ha_report.content.answer.headline import finding_verdict
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
