@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, contextmanager
 from datetime import tzinfo
 from pathlib import Path
 
@@ -47,6 +47,7 @@ _NO_CLUSTER_MESSAGES = "a log without any message of a cluster"
 # People remove these before they pass a bundle on: they describe the site and the hardware, and the logs have the kernel's lines.
 _OPTIONAL_FILES = ("/dmesg.txt", "/resolv.conf")
 _OPTIONAL_FILE_MISSING = f"{NOT_IN_BUNDLE}; the report can do without it"
+_DAMAGED_MANIFEST = "damaged, so files that are missing or shortened go unnoticed"
 _NEEDS_MANUAL_STEP = (BEYOND_LIMIT, NOT_CONVERTED)  # valid input that needs a manual step; the result is incomplete
 _MAX_UNOPENED = 100  # files and directories that a note names; supportconfig has some 60
 # A manifest's file name, its content, and the bundle's files by relative path.
@@ -243,11 +244,21 @@ def _mark_truncated_statuses(readings: Readings) -> None:
 
 
 def _manifests(readings: Readings) -> Iterator[_BundleContents]:
-    for file in [entry.path for entry in readings.inputs if entry.format == MANIFEST]:
-        folder = file.removesuffix(bundle_format.MANIFEST)
-        present = {entry.path.removeprefix(folder): entry for entry in readings.inputs if entry.path.startswith(folder)}
-        with suppress(bundle_format.NotABundle):
-            yield file, bundle_format.load(readings.paths[file].parent), present
+    """Yield the manifests of ha-report's bundles, and mark those that are damaged."""
+    for manifest_entry in [entry for entry in readings.inputs if entry.path in readings.manifest_folders]:
+        file, folder = manifest_entry.path, readings.manifest_folders[manifest_entry.path]
+        if manifest_entry.format != MANIFEST and not bundle_format.has_description(folder):
+            continue
+        try:
+            manifest = bundle_format.load(folder)
+        except bundle_format.OtherSchema:
+            continue
+        except bundle_format.NotABundle:
+            manifest_entry.skipped = _DAMAGED_MANIFEST
+            continue
+        prefix = file.removesuffix(bundle_format.MANIFEST)
+        present = {entry.path.removeprefix(prefix): entry for entry in readings.inputs if entry.path.startswith(prefix)}
+        yield file, manifest, present
 
 
 def _uncollected_caveats(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:
@@ -279,7 +290,7 @@ def _record_absent_files(manifests: list[_BundleContents], readings: Readings) -
 def _record_changed_files(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:
     """Note the files that differ from their manifest; yield a message about those that have become shorter."""
     for file, manifest, present in manifests:
-        shorter, edited = manifest.changed(readings.paths[file].parent, present)
+        shorter, edited = manifest.changed(readings.manifest_folders[file], present)
         for name in shorter:
             present[name].is_cut_off |= present[name].format not in ("cib", "crm_mon-xml")
         if shorter or edited:

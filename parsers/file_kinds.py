@@ -1,7 +1,7 @@
 """Recognises the files of a bundle, and decides how to read each one."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from pathlib import Path
@@ -23,6 +23,7 @@ from parsers import bundle_layouts
 from parsers.logs.collector_noise import command_output_lines
 from parsers.logs.convert_to_utc import DateClues
 from parsers.logs.parsed_log import ParsedLog
+from parsers.own_bundles import with_origins
 from parsers.readers_by_format import SAR, SYSTEM_READERS, TITLE, system_format
 from parsers.recognise import (
     CLUSTER_CONF,
@@ -52,6 +53,7 @@ _DATE_SECTION = lazy_compile(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supp
 _LINE_NUMBER_IN_REASON = lazy_compile(
     rf"(?:(?<=^{PARTLY_READ}: line )|(?<=the rest begins on line ))\d+"
 )  # at which reading ended
+_UNMARKED_OWN_FILES = ("report.md", "postmortem.md", "events.csv")  # only their neighbours show that they are ours
 _MAX_KEY_BYTES = 1 << 16
 _PER_HOST_FORMATS = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}
 
@@ -72,6 +74,10 @@ class BundleFile:
     looks_wrapped: bool = False  # its lines seem to be broken, and could not be joined
     is_journal: bool = False  # it is a binary journal, and its text is journalctl's
     journal_damage: str | None = None  # why the journal was converted only in part
+    folder: Path = field(init=False)  # of the original; `found` has the path of the converted text
+
+    def __post_init__(self) -> None:
+        self.folder = self.found.path.parent
 
     @property
     def is_document(self) -> bool:
@@ -140,6 +146,23 @@ class BundleFile:
         return int(moment.timestamp() + (moment.utcoffset() or moment - moment).total_seconds()) * SECOND
 
 
+def recognise_files(found: Sequence[FoundFile], recognise: Callable[[FoundFile], BundleFile]) -> list[BundleFile]:
+    """Recognise the files of a source; earlier reports of ha-report are skipped, since they quote the other files."""
+    found = with_origins(found)
+    recognised = {file.name: recognise(file) for file in found if file.path.name not in _UNMARKED_OWN_FILES}
+    report_folders = {
+        file.found.folders
+        for file in recognised.values()
+        if file.input.skipped == WRITTEN_BY_HA_REPORT or file.input.format == MANIFEST
+    }
+    return [
+        BundleFile(file, InputFile(path=file.name, skipped=WRITTEN_BY_HA_REPORT))
+        if file.folders in report_folders and file.path.name in OWN_FILES
+        else recognised.get(file.name) or recognise(file)
+        for file in found
+    ]
+
+
 def recognise_file(found: FoundFile, scratch: Path | None, *, converts_journals: bool = True) -> BundleFile:
     """Detect a file's format from its beginning, or record why it is skipped.
 
@@ -172,7 +195,7 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
         reason = WRITTEN_BY_HA_REPORT
     # Our collector's titled files may quote HTML or JSON from a service's configuration; do not convert them.
     may_need_conversion = head and reason in (None, BINARY) and not head.startswith(TITLE) and file.found.kind != SAR
-    if scratch and may_need_conversion and (restored := restore(path, head, scratch)):
+    if scratch and may_need_conversion and (restored := restore(path, head, scratch, file.found.origin)):
         file.restored, file.found = restored, file.found._replace(path=restored.path)
         head, reason = read_head(restored.path)
         if not head:
@@ -211,19 +234,6 @@ def _set_format(file: BundleFile) -> None:
             SERVICE_LOGS_FILE
         )  # systemctl status indents its lines
         file.looks_wrapped = not is_output and looks_wrapped(file.head)
-
-
-def skip_own_reports(files: Sequence[BundleFile]) -> None:
-    """Skip earlier reports of ha-report, since they quote the lines of the other files."""
-    report_folders = {
-        file.found.folders
-        for file in files
-        if file.input.skipped == WRITTEN_BY_HA_REPORT or file.input.format == MANIFEST
-    }
-    for file in files:
-        if file.found.folders in report_folders and file.found.path.name in OWN_FILES:
-            file.log, file.has_snapshot, file.restored, file.head = None, False, None, ""
-            file.input.format, file.input.skipped = None, WRITTEN_BY_HA_REPORT
 
 
 def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:

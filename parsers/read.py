@@ -6,12 +6,14 @@ Logs are read first, since they show the zone and the nodes' names, which the ot
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import timedelta, tzinfo
+from itertools import count
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES, FileFacts, Readings, Window
 from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, Source
 from ha_report.cluster.model.node_system import SudoCommand, SystemFacts
+from ha_report.files.bundle_format import MANIFEST
 from ha_report.files.compression import is_compressed
 from ha_report.files.rotation import file_order, unrotated
 from ha_report.knowledge.base import is_harmless
@@ -25,8 +27,8 @@ from parsers.file_kinds import (
     apply_layout,
     drop_command_output,
     recognise_file,
+    recognise_files,
     set_log_format,
-    skip_own_reports,
 )
 from parsers.logs import event_limit
 from parsers.logs.convert_to_utc import DatedLog, LogCalendar, clues_of
@@ -41,7 +43,7 @@ from parsers.logs.unpacked_copy import planned_copies
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.readers_by_format import METRIC_READERS, pasted_outputs
 from parsers.recognise import has_sections
-from parsers.source_files import files_of
+from parsers.source_files import FoundFile, files_of
 from parsers.system import sudo_lines
 from parsers.system.local_times import NodeTime
 
@@ -94,6 +96,7 @@ def read(
     readings = Readings(
         inputs=[file.input for file in files],
         paths={file.found.name: (file.log and file.log.unpacked) or file.found.path for file in files},
+        manifest_folders={file.found.name: file.folder for file in files if file.found.path.name == MANIFEST},
         line_offsets={file.found.name: file.log.all_line_offsets() for file in files if file.log is not None},
         fields_of=fields_of,
         is_harmless=is_harmless,
@@ -126,13 +129,14 @@ def _recognise_files(sources: Sequence[tuple[Path, str]], options: ReadOptions) 
     """Return the files of all sources, and notes on the programs that collected them."""
     files: list[BundleFile] = []
     notes: list[str] = []
-    scratch, converts = options.scratch, options.converts_journals
+    numbers = count()
+
+    def recognise(found: FoundFile) -> BundleFile:
+        scratch = options.scratch and options.scratch / str(next(numbers))
+        return recognise_file(found, scratch, converts_journals=options.converts_journals)
+
     for source, name in sources:
-        source_files = [
-            recognise_file(found, scratch and scratch / f"{len(files) + number}", converts_journals=converts)
-            for number, found in enumerate(files_of(source, name))
-        ]
-        skip_own_reports(source_files)
+        source_files = recognise_files(list(files_of(source, name)), recognise)
         files += source_files
         notes += apply_layout(source_files, name or source.name)
     return files, notes

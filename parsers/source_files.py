@@ -7,6 +7,7 @@ import os
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator
+from enum import Enum, auto
 from functools import lru_cache
 from pathlib import Path
 from stat import S_ISREG
@@ -32,6 +33,14 @@ class Bundle(NamedTuple):
         return self.folder + "".join(path[len(self.folder) :].partition("/")[:2])
 
 
+class Origin(Enum):
+    """Who wrote a file last, which limits the forms that its text can have."""
+
+    UNKNOWN = auto()  # anybody, with any program
+    COLLECTED_LOG = auto()  # a program on a node, in a format of its own
+    COLLECTED_OUTPUT = auto()  # ha-report's collector, as plain text
+
+
 class FoundFile(NamedTuple):
     """A file to read."""
 
@@ -41,6 +50,7 @@ class FoundFile(NamedTuple):
     unreadable: str | None = None  # the reason why it cannot be opened
     kind: str = BY_CONTENT  # according to the layout
     bundles: tuple[Bundle, ...] = ()  # the bundles that contain it, outermost first
+    origin: Origin = Origin.UNKNOWN
 
     @property
     def folders(self) -> tuple[str, ...]:

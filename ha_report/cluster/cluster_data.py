@@ -115,6 +115,7 @@ class Readings:
     facts: list[FileFacts] = field(default_factory=list)
     # The path of each input, by its name in the report.
     paths: dict[str, Path] = field(default_factory=dict)
+    manifest_folders: dict[str, Path] = field(default_factory=dict)  # where each input named manifest.json lies
     line_offsets: dict[str, LineOffsets] = field(default_factory=dict)  # known offsets of lines in the inputs
     counters: dict[str, LineCounter] = field(default_factory=dict)  # line counters of the uncompressed logs
     cibs: dict[str, CibReader] = field(default_factory=dict)  # a reader for each file that contains a CIB

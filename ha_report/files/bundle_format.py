@@ -45,6 +45,10 @@ class NotABundle(UserError):
     """The directory has no readable manifest."""
 
 
+class OtherSchema(NotABundle):
+    """The manifest is whole, but of a kind that this version does not know."""
+
+
 @dataclass
 class ItemRecord:
     """The result of collecting one item from a node; its file, if any, is NODE/name."""
@@ -179,9 +183,13 @@ class Manifest:
             if item.status in cut or item.is_cut_off
         ]
 
+    def asked_logs(self) -> tuple[str, ...]:
+        """Return the paths of the logs that the user asked for."""
+        return (*self.asked.get("ha_logs", ()), *self.asked.get("extra_logs", ()))
+
     def _logs_not_found(self) -> Iterator[str]:
         """Yield a message for each requested log that no node has."""
-        for path in (*self.asked.get("ha_logs", ()), *self.asked.get("extra_logs", ())):
+        for path in self.asked_logs():
             items = [item for node in self.nodes for item in node.items if item.command == path]
             if items and all(item.status == MISSING for item in items):
                 yield f"{path} is on no node"
@@ -234,12 +242,21 @@ def is_bundle(folder: Path) -> bool:
     return True
 
 
+def has_description(folder: Path) -> bool:
+    """Return whether `folder` has the description.txt of a bundle, which shows its origin if the manifest is damaged."""
+    try:
+        with (folder / DESCRIPTION).open("rb") as file:
+            return b"\nBy: ha-report " in file.read(_BLOCK)
+    except OSError:
+        return False
+
+
 def load(folder: Path) -> Manifest:
     """Return the manifest of the bundle in `folder`; raises NotABundle."""
     try:
-        content = json.loads((folder / MANIFEST).read_text("utf-8"))
+        content = json.loads((folder / MANIFEST).read_bytes())  # editors on Windows add a BOM, or save as UTF-16
         if content["schema"] != SCHEMA:
-            raise NotABundle(
+            raise OtherSchema(
                 f"{folder} is a bundle of another kind: {content['schema']}.\nThis version knows {SCHEMA}."
             )
         return _manifest(content)
@@ -257,7 +274,7 @@ def _manifest(content: dict[str, Any]) -> Manifest:
         begin=datetime.fromisoformat(content["window"]["from"]),
         end=datetime.fromisoformat(content["window"]["to"]),
         created=datetime.fromisoformat(content["created"]),
-        asked=content["asked"],
+        asked=_checked_options(content["asked"]),
         nodes=[_node_record(node) for node in content["nodes"]],
     )
 
@@ -265,7 +282,15 @@ def _manifest(content: dict[str, Any]) -> Manifest:
 def _node_record(row: dict[str, Any]) -> NodeRecord:
     node = NodeRecord(**_known_fields(NodeRecord, row))
     node.items = [ItemRecord(**_known_fields(ItemRecord, item)) for item in row["items"]]
+    if not isinstance(node.name, str) or not all(isinstance(item.name, str) for item in node.items):
+        raise TypeError("a name is not a text")
     return node
+
+
+def _checked_options(asked: dict[str, Any]) -> dict[str, Any]:
+    if not all(isinstance(asked.get(option, []), list) for option in ("ha_logs", "extra_logs")):
+        raise TypeError("the paths of logs are not a list")
+    return asked
 
 
 def _known_fields(row_type: type, row: dict[str, Any]) -> dict[str, Any]:

@@ -19,6 +19,7 @@ from ha_report.errors import UserError
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.logs.lines.line_map import LineMap
 from parsers.recognise import HEAD_BYTES, is_binary
+from parsers.source_files import Origin
 from parsers.text.encodings import encoding_of, lines_of
 from parsers.text.forms.characters import (
     BULLETS,
@@ -51,6 +52,10 @@ FORMS: tuple[Form | Export, ...] = (
     YAML, TYPOGRAPHIC_QUOTES, MARKDOWN_ESCAPES, BULLETS, *JSON_FORMS, ESCAPED_LINES, TABLE, KEYS_AND_VALUES, NON_SYSLOG_TIMES, PREFIXED, WRAPPED_XML, FLOWED, WRAPPED,
     XML_IN_TEXT, ONE_LINE_XML, INDENTED, NEWEST_FIRST,
 )  # fmt: skip
+_WRITTEN_BY_PROGRAMS = (
+    *JOURNAL_FORMS, ESCAPE_SEQUENCES, BARE_COLOURS, REDRAWN, *JSON_FORMS, TABLE, KEYS_AND_VALUES, NON_SYSLOG_TIMES,
+)  # fmt: skip
+_POSSIBLE_FORMS = {Origin.UNKNOWN: FORMS, Origin.COLLECTED_LOG: _WRITTEN_BY_PROGRAMS, Origin.COLLECTED_OUTPUT: ()}
 MAX_PASTE_BYTES = 16 << 20  # bytes; what people paste or print into a file is smaller
 _LEADING_NULS = b"\0\0"  # two NULs, since UTF-16 can start with one
 _BLOCK = 1 << 18
@@ -75,7 +80,7 @@ class RestoredText(NamedTuple):
     export: ExportFacts
 
 
-def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
+def restore(path: Path, head: bytes, into: Path, origin: Origin = Origin.UNKNOWN) -> RestoredText | None:
     """Write the text of a file that begins with `head` into the directory `into`; None if the file is plain text already."""
     nuls = 0
     if head.startswith(_LEADING_NULS):
@@ -83,7 +88,7 @@ def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
     encoding = encoding_of(head)
     if encoding is None and is_binary(head):
         return None
-    forms = forms_of(head, encoding, path.stat().st_size)
+    forms = forms_of(head, encoding, path.stat().st_size, origin)
     if not (encoding or nuls or forms):
         return None
     into.mkdir(parents=True)
@@ -117,12 +122,12 @@ def _skip_leading_nuls(path: Path) -> tuple[int, bytes]:
 
 
 @lru_cache(maxsize=256)  # the nodes of a cluster have many files alike; it holds at most 16 MB
-def forms_of(head: bytes, encoding: str | None, size: int) -> Sequence[Form | Export]:
+def forms_of(head: bytes, encoding: str | None, size: int, origin: Origin) -> Sequence[Form | Export]:
     """Return the forms of a text that begins with `head`, in the order in which they are undone."""
     errors = "replace" if encoding else "surrogateescape"
     text = head.decode(encoding or "utf-8", errors)
     forms: list[Form | Export] = []
-    candidates = [form for form in FORMS if form.applies_to_large_files or size <= MAX_PASTE_BYTES]
+    candidates = [form for form in _POSSIBLE_FORMS[origin] if form.applies_to_large_files or size <= MAX_PASTE_BYTES]
     while form := next((form for form in candidates if form not in forms and form.detect(text)), None):
         forms.append(form)
         text = joined(_undo_form(form, numbered(text), ExportFacts()))
