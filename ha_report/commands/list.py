@@ -16,13 +16,15 @@ from ha_report.content.incident_list.availability import availability_of
 from ha_report.content.incident_list.entries import incident_entries, planned_entries
 from ha_report.content.replication import gap_entries
 from ha_report.diagnosis.engine import findings_of
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.incidents.before_the_logs import is_bygone
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.incidents.unseen_time import covered_period
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
 from ha_report.reading import read_cluster_data
-from ha_report.results.finding import Topic
+from ha_report.results.finding import Finding, Topic
 from ha_report.translation import Phrase
 from reports.incident_list import list_output
 
@@ -89,7 +91,7 @@ def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
         Phrase("{label}: {text}", label=Phrase("Also found"), text=finding.title)
         for finding in findings_by_number(data, findings).get(None, ())
         if finding.severity == "error" or finding.claim.topic is Topic.MISSING_DATA
-        if not finding.claim.repeats_caveat
+        if not (finding.claim.repeats_caveat or _is_bygone(data, finding))
     ]
     period, services = covered_period(data, asked), None
     try:
@@ -106,3 +108,7 @@ def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
         replication_gaps=tuple(gap_entries(data, findings)),
         notes=(*data.caveats, *notes),
     )
+
+
+def _is_bygone(data: ClusterData, finding: Finding) -> bool:
+    return is_bygone(data, [fact_with_id(data, fact_id) for fact_id in finding.claim.facts])

@@ -13,6 +13,7 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.time_bounds import Bounds, first_of, within
 from ha_report.history.transitions import decision_to_stop
+from ha_report.incidents.before_the_logs import is_before_logs, is_bygone
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.linked_sets import representatives
@@ -41,7 +42,7 @@ def incidents_of(data: ClusterData) -> list[Incident]:
     if data.whole:
         shown = (each for each in incidents_of(data.whole) if is_in_window(data, each))
         return [each._replace(number=number) for number, each in enumerate(shown, 1)]
-    unplanned = (group for group in _groups(data) if not _is_planned(data, group))
+    unplanned = (group for group in _groups(data) if not (_is_planned(data, group) or _is_bygone(data, group)))
     return [_incident(data, group, number, _request(data, group)) for number, group in enumerate(unplanned, 1)]
 
 
@@ -257,6 +258,13 @@ def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
     if request is None and group[0].shared[0].how != "request":
         return False
     return not _was_stranded(data, _incident(data, group, None, request))
+
+
+def _is_bygone(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
+    """Say whether a group was over before the logs of its bundle begin."""
+    outages = (piece for piece in group if piece.outage)
+    troubles = [piece.trouble for piece in group if piece.trouble]
+    return is_bygone(data, troubles) and all(is_before_logs(data, piece.end_us) for piece in outages)
 
 
 def _was_stranded(data: ClusterData, work: Incident) -> bool:

@@ -20,6 +20,7 @@ from ha_report.facts.episodes import fact_of_fencing, lasting_absence
 from ha_report.facts.model import ids_of
 from ha_report.history.last_state import is_node_up
 from ha_report.history.remaining_effects import outside_cluster
+from ha_report.incidents.before_the_logs import is_bygone
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.results.finding import Aspect, Claim, Finding, Part
 from ha_report.translation import Phrase
@@ -97,7 +98,8 @@ def fenced_without_log(data: ClusterData) -> Iterator[Finding]:
     for fencing in fencings(data):
         is_recent = begin_us is not None and end_us is not None and begin_us <= fencing.end_us <= end_us
         is_unlogged = fencing.is_from_status_only and not any(file.logs(fencing.end_us) for file in data.inputs)
-        if fencing.succeeded and is_recent and is_unlogged and is_node_up(data, fencing.node):
+        is_unexplained = fencing.succeeded and is_recent and is_unlogged and is_node_up(data, fencing.node)
+        if is_unexplained and not is_bygone(data, [fact_of_fencing(data, fencing)]):
             yield _history_finding(data, fencing)
 
 

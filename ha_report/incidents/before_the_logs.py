@@ -1,0 +1,44 @@
+"""Recognises troubles from before the logs of a bundle, which only a list such as the fencing history still shows."""
+
+from collections.abc import Sequence
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import CLUSTER_AFTER_BOOT, ROUNDING
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.effects import with_effects
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.unobserved_runs import gathered_since_us
+
+
+def is_before_logs(data: ClusterData, time_us: int | None) -> bool:
+    """Say whether a time is before the logs of a bundle.  Excerpts that somebody chose define no such period."""
+    begin_us = _begin_of_bundle_us(data)
+    return begin_us is not None and time_us is not None and time_us < begin_us - ROUNDING
+
+
+def is_bygone(data: ClusterData, troubles: Sequence[Fact]) -> bool:
+    """Say whether troubles are from before the logs of a bundle, and nothing that came of them reaches into these."""
+    if not troubles or not all(is_before_logs(data, trouble.time_us) for trouble in troubles):
+        return False
+    effects = with_effects(data, troubles)
+    return not any(_reaches_logs(data, fact) or _led_to_logged_boot(data, fact) for fact in effects)
+
+
+def _reaches_logs(data: ClusterData, fact: Fact) -> bool:
+    last_known_us = END_OF_TIME if fact.end is None else fact.end.earliest_us or order_of(fact)
+    return not is_before_logs(data, last_known_us)
+
+
+def _led_to_logged_boot(data: ClusterData, fact: Fact) -> bool:
+    """Say whether the logs show a node booting after its fencing.  A journal in memory begins only then."""
+    if fact.kind is not FactKind.FENCED:
+        return False
+    boots = facts_during(data, (order_of(fact), order_of(fact) + CLUSTER_AFTER_BOOT), FactKind.BOOTED)
+    return any(boot.node == fact.node and not is_before_logs(data, boot.time_us) for boot in boots)
+
+
+@per_cluster
+def _begin_of_bundle_us(data: ClusterData) -> int | None:
+    has_gathered_log = any(entry.is_log and entry.path in data.gathered for entry in data.inputs)
+    return gathered_since_us(data) if has_gathered_log else None

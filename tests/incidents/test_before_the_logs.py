@@ -1,0 +1,82 @@
+"""What only a list shows, from before the logs of a bundle, is no incident unless its effect lasts."""
+
+import json
+
+import pytest
+from click.testing import CliRunner
+
+from ha_report.commands.main import main
+from ha_report.diagnosis.engine import findings_of
+from ha_report.incidents.all_incidents import incidents_of
+from tests.support.timed_logs import line, logs, write
+
+NOON = 12 * 3600
+FENCING = [
+    "Fencing History:",
+    "  * reboot of red successful: delegate=blue, client=crmd.9, origin=blue, completed='2026-11-23 11:50:00Z'",
+]
+FAILURE = [
+    "Failed Resource Actions:",
+    "  * shop_monitor_10000 on blue 'not running' (7): call=9, status='complete', exitreason='', "
+    "last-rc-change='2026-11-23 11:50:00Z', queued=0ms, exec=0ms",
+]
+
+
+def status(history, nodes=("Online: [ blue red ]",), shop="Started blue"):
+    return [
+        "Cluster Summary:",
+        "  * Current DC: blue (version 2.1.5) - partition with quorum",
+        "  * Last updated: Mon Nov 23 12:00:00 2026",
+        "",
+        "Node List:",
+        *(f"  * {row}" for row in nodes),
+        "",
+        "Full List of Resources:",
+        f"  * shop\t(ocf:heartbeat:Dummy):\t {shop}",
+        "",
+        *history,
+    ]
+
+
+def idle(second, node="blue"):
+    return line(second, "pacemaker-controld[9]:  notice: State transition S_TRANSITION_ENGINE -> S_IDLE", node)
+
+
+def incidents_in(folder, files):
+    with logs(folder, files) as data:
+        return incidents_of(data)
+
+
+def bundle(shown):
+    return {"blue/messages": [idle(NOON - 480), idle(NOON)], "blue/crm_mon.txt": shown}
+
+
+@pytest.mark.parametrize("history", [FENCING, FAILURE])
+def test_what_was_over_before_the_logs_is_not_listed(tmp_path, history):
+    folder = write(tmp_path, bundle(status(history)))
+    listing = json.loads(CliRunner().invoke(main, ["list", str(folder), "--format", "json"]).stdout)
+    assert listing["incidents"] == []
+    assert not [note for note in listing["notes"] if "shop failed its monitor" in note or "fenced" in note]
+
+
+def test_the_older_tail_of_a_services_log_does_not_make_a_fencing_a_finding(tmp_path):
+    tail = ["==> /var/log/shop.log <==", line(NOON - 3000, "shop[3]: ready", "blue")]
+    with logs(tmp_path, bundle(status(FENCING)) | {"blue/service_logs.txt": tail}) as data:
+        assert "fenced-without-log" not in {finding.rule for finding in findings_of(data)}
+
+
+@pytest.mark.parametrize(
+    "shown", [status(FENCING, nodes=("Online: [ blue ]", "OFFLINE: [ red ]")), status(FAILURE, shop="Stopped")]
+)
+def test_it_is_an_incident_while_its_effect_lasts(tmp_path, shown):
+    [incident] = incidents_in(tmp_path, bundle(shown))
+    assert incident.troubles
+
+
+def test_a_fencing_is_an_incident_if_the_logs_begin_with_the_boot_after_it(tmp_path):
+    journal = [line(NOON - 560, "kernel: Linux version 6.1.0-50-amd64 (gcc 12.2.0)", "red"), idle(NOON, "red")]
+    assert len(incidents_in(tmp_path, {"red/messages": journal, "red/crm_mon.txt": status(FENCING)})) == 1
+
+
+def test_an_excerpt_does_not_hide_what_a_status_lists(tmp_path):
+    assert len(incidents_in(tmp_path, {"messages": [idle(NOON)], "status.txt": status(FENCING)})) == 1
