@@ -29,6 +29,9 @@ class AgentTable(NamedTuple):
     refuses_stale: bool = False  # the agent keeps a stale copy from being promoted
     is_judged_by_primary: bool = False  # otherwise a replica also looks stale once its primary has died
     is_multi_primary: bool = False  # each working copy takes writes
+    directory_parameters: tuple[str, ...] = ()  # the first that is set names the directory with the data
+    default_directory: str = ""
+    essential_file: str = ""  # in that directory; without it, there is no copy
 
 
 # SAPHanaSR(7).  SFAIL also covers the time in which a new secondary catches up.
@@ -51,9 +54,25 @@ PGSQL = AgentTable(
     messages={"My data is newer than new (?:master|primary)'s one": DIVERGED},
     refuses_stale=True,
     is_judged_by_primary=True,
+    directory_parameters=("pgdata",),
+    default_directory="/var/lib/pgsql/data",
+    essential_file="PG_VERSION",
 )
+# heartbeat/mysql-common.sh, which passes the directory to the server.
+_MYSQL = AgentTable(directory_parameters=("datadir",), default_directory="/var/lib/mysql")
 # detect_first_master() of heartbeat/galera.
-GALERA = AgentTable(position="{}-last-committed", is_multi_primary=True)
+GALERA = _MYSQL._replace(position="{}-last-committed", is_multi_primary=True)
+# src/replication.c of Redis.  The agent's monitor does not look at the link.
+REDIS = AgentTable(
+    log_name="redis",
+    service_messages={
+        "Connecting to MASTER no-such-master|Unable to (?:connect|AUTH) to MASTER": STALE,
+        "Error condition on socket for SYNC|MASTER aborted replication|Timeout connecting to the MASTER": STALE,
+        "Unexpected reply to PSYNC|Error reply to PING from master|Opening the temp file needed for MASTER": STALE,
+        "Full resync from master": CATCHING_UP,
+        "sync: (?:Finished with success|Master accepted a Partial Resynchronization)": IN_SYNC,
+    },
+)
 # check_slave() of heartbeat/mysql and heartbeat/mariadb, whose monitors pass all the same.
 _MYSQL_MESSAGES = {"replication has failed|Slave (?:IO|SQL) threads currently not running": STALE}
 
@@ -69,20 +88,13 @@ TABLES = {
         values={"1001": PRIMARY, r"\d+0": IN_SYNC, "-1": CATCHING_UP, r"-\d{1,3}0": STALE},
         refuses_stale=True,
         is_judged_by_primary=True,
+        directory_parameters=("datadir", "pgdata"),
+        default_directory="/var/lib/pgsql/data",
+        essential_file="PG_VERSION",
     ),
-    "mysql": AgentTable(attribute="readable", values={"1": IN_SYNC, "0": STALE}, messages=_MYSQL_MESSAGES),
-    "mariadb": AgentTable(messages=_MYSQL_MESSAGES),
-    # src/replication.c of Redis.  The agent's monitor does not look at the link.
-    "redis": AgentTable(
-        log_name="redis",
-        service_messages={
-            "Connecting to MASTER no-such-master|Unable to (?:connect|AUTH) to MASTER": STALE,
-            "Error condition on socket for SYNC|MASTER aborted replication|Timeout connecting to the MASTER": STALE,
-            "Unexpected reply to PSYNC|Error reply to PING from master|Opening the temp file needed for MASTER": STALE,
-            "Full resync from master": CATCHING_UP,
-            "sync: (?:Finished with success|Master accepted a Partial Resynchronization)": IN_SYNC,
-        },
-    ),
+    "mysql": _MYSQL._replace(attribute="readable", values={"1": IN_SYNC, "0": STALE}, messages=_MYSQL_MESSAGES),
+    "mariadb": _MYSQL._replace(messages=_MYSQL_MESSAGES),
+    "redis": REDIS,
     # db2_monitor() of heartbeat/db2.
     "db2": AgentTable(
         attribute="master-{}",

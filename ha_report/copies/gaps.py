@@ -4,15 +4,15 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
-from ha_report.cluster.time_tolerances import ONE_GATHERING, REPLICA_CONNECTS, ROUNDING, SETTLED
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
+from ha_report.cluster.time_tolerances import ONE_GATHERING, REPLICA_CONNECTS, REPLICA_RETRIES, ROUNDING, SETTLED
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.model import BROKEN, Copy, CopyState, ReplicationGap
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.states import copy_at, copy_history
+from ha_report.copies.runs import running_nodes, runs_during
+from ha_report.copies.states import copy_at, copy_history, states_between
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.history.time_bounds import last_of
 
 
@@ -76,10 +76,10 @@ def _lapses(states: Sequence[Copy]) -> Iterator[_Lapse]:
 def _gaps_in(data: ClusterData, resource: str, lapse: _Lapse) -> Iterator[ReplicationGap]:
     """Yield the parts of a lapse in which both the replica and a primary ran."""
     copy, span = lapse.first, (lapse.first.time_us, lapse.end_us or END_OF_TIME)
-    own_runs = [run for run in _runs(data, resource, span, FactKind.RAN) if run.node == copy.node]
+    own_runs = [run for run in runs_during(data, resource, span, FactKind.RAN) if run.node == copy.node]
     for run in own_runs:
         shared = max(span[0], run.span[0]), min(span[1], run.span[1])
-        for promotion in _runs(data, resource, shared, FactKind.PROMOTED):
+        for promotion in runs_during(data, resource, shared, FactKind.PROMOTED):
             if promotion.node not in (copy.node, None) and (gap := _gap(data, resource, lapse, run, promotion)):
                 yield gap
 
@@ -113,7 +113,9 @@ def _gap(data: ClusterData, resource: str, lapse: _Lapse, run: Fact, promotion: 
         end_us=end_us and min(end_us, last_of(begin_us, data.window_us[1])),
         has_caught_up=end_us == lapse.end_us and end_us not in (None, END_OF_TIME),
         may_have_ended_earlier=end_us == lapse.end_us and lapse.may_have_ended_earlier,
-        spares=_spares(data, resource, begin_us if end_us else END_OF_TIME, (run.node, promotion.node)),
+        spares=_spares(
+            data, resource, (begin_us, end_us) if end_us else (END_OF_TIME, END_OF_TIME), (run.node, promotion.node)
+        ),
     )
 
 
@@ -122,22 +124,16 @@ def _is_planned(data: ClusterData, time_us: int, nodes: Sequence[str | None]) ->
     return any(fact.node in (None, *nodes) for fact in modes)
 
 
-def _spares(data: ClusterData, resource: str, time_us: int, besides: Sequence[str | None]) -> tuple[str, ...]:
-    runs = _runs(data, resource, (time_us, time_us), FactKind.RAN)
-    copies = (copy_at(data, resource, run.node, time_us) for run in runs if run.node and run.node not in besides)
+def _spares(data: ClusterData, resource: str, span: tuple[int, int], besides: Sequence[str | None]) -> tuple[str, ...]:
+    """Return the replicas that were usable throughout a gap.  As a primary ends, all its replicas may look stale."""
+    begin_us, until_us = span[0], max(span[0], span[1] - REPLICA_RETRIES)
     has_workers = replicated_resources(data)[resource] is HANA  # those of a scale-out site hold no copy of their own
-    usable = (copy for copy in copies if copy.state is CopyState.IN_SYNC or not (copy.readings or has_workers))
-    return tuple(sorted({copy.node for copy in usable}))
-
-
-def _runs(data: ClusterData, resource: str, span: tuple[int, int], kind: FactKind) -> list[Fact]:
-    return _run_index(data, resource, kind).overlapping(*span)
-
-
-@per_cluster
-def _run_index(data: ClusterData, resource: str, kind: FactKind) -> TimeIndex[Fact]:
-    """Return whole runs.  Their facts are cut wherever a log is missing, which would cut a gap into several."""
-    return TimeIndex([run.fact for run in with_run_before_logs(data, kind, resource)], lambda fact: fact.span)
+    spares = []
+    for node in sorted(running_nodes(data, resource, begin_us).difference(besides)):
+        states = copy_at(data, resource, node, begin_us), *states_between(data, resource, node, begin_us, until_us)
+        if all(copy.state is CopyState.IN_SYNC or not (copy.readings or has_workers) for copy in states):
+            spares.append(node)
+    return tuple(spares)
 
 
 def repaired_us(data: ClusterData, gap: ReplicationGap) -> int | None:

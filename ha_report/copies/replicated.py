@@ -5,7 +5,7 @@ from ha_report.cluster.config.lookups import agent_of, agent_type, configured_re
 from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, base_name
-from ha_report.copies.agent_tables import GALERA, HANA, PGSQL, TABLES, AgentTable
+from ha_report.copies.agent_tables import GALERA, HANA, PGSQL, REDIS, TABLES, AgentTable
 
 
 @per_cluster
@@ -35,4 +35,4 @@ def _likely_table(data: ClusterData, resource: str) -> AgentTable | None:
         return PGSQL
     if GALERA.position.format(resource) in attributes:
         return GALERA
-    return TABLES["redis"] if "redis" in resource.lower() else None
+    return REDIS if "redis" in resource.lower() else None

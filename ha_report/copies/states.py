@@ -9,6 +9,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.time_tolerances import SYNC_LOSS_NOTICED
+from ha_report.copies.directories import erasure_of
 from ha_report.copies.model import BROKEN, CURRENT, Copy, CopyState, Reading
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_of_resource
@@ -38,6 +39,12 @@ def copy_at(data: ClusterData, resource: str, node: str, time_us: int = END_OF_T
     return states[index - 1] if index else Copy(node)
 
 
+def states_between(data: ClusterData, resource: str, node: str, after_us: int, until_us: int) -> list[Copy]:
+    """Return the states that a node's copy came into in a period."""
+    states = copy_history(data, resource).get(node, [])
+    return states[bisect_right(states, after_us, key=_TIME) : bisect_right(states, until_us, key=_TIME)]
+
+
 def copies_at(data: ClusterData, resource: str, time_us: int = END_OF_TIME) -> list[Copy]:
     """Return all copies of which the files say anything."""
     return [copy_at(data, resource, node, time_us) for node in copy_history(data, resource)]
@@ -45,9 +52,16 @@ def copies_at(data: ClusterData, resource: str, time_us: int = END_OF_TIME) -> l
 
 def latest_primary(data: ClusterData, resource: str) -> str | None:
     """Return the node that took the last writes; None if that is not known, or the agent and the logs disagree."""
-    nodes = {copy.node for copy in copies_at(data, resource) if copy.state is CopyState.PRIMARY}
+    nodes = {copy.node for copy in copies_at(data, resource) if _is_recorded_as_primary(data, resource, copy)}
     nodes.update(filter(None, [last_promoted_node(data, resource)]))
     return nodes.pop() if len(nodes) == 1 else None
+
+
+def _is_recorded_as_primary(data: ClusterData, resource: str, copy: Copy) -> bool:
+    """Say whether a copy is the primary, or was until it was erased."""
+    if copy.is_disputed and erasure_of(data, resource, copy.node):
+        return copy.readings[0].state is CopyState.PRIMARY
+    return copy.state is CopyState.PRIMARY
 
 
 def only_current_copy(data: ClusterData, resource: str) -> str | None:

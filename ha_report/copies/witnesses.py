@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.cluster.config.lookups import parameters_of, properties_of, property_source, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, events_of, time_or_end
 from ha_report.cluster.grouping import grouped
@@ -11,14 +11,17 @@ from ha_report.cluster.model.core import UNPROMOTED, Source
 from ha_report.cluster.time_tolerances import COMPLAINT_REPEATS, ONE_GATHERING
 from ha_report.copies.agent_tables import DRBD, HANA, AgentTable, States, state_of_value
 from ha_report.copies.attributes import attribute_history
+from ha_report.copies.directories import erasure_of
 from ha_report.copies.drbd_health import cluster_resource_of, reported_disks
 from ha_report.copies.model import CopyState, Reading
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.history.last_state import cluster_nodes
 from ha_report.history.service_state import impaired_resources
 from ha_report.logs.reader.merged_logs import log_reader
+from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.node_messages import MAX_LINES_READ
 
 LOG = "log"
@@ -46,6 +49,7 @@ def readings_of(data: ClusterData, resource: str) -> Iterator[Reading]:
         yield from _while_repeated(data, _agent_readings(data, resource, table.messages))
     if table.service_messages:
         yield from _while_repeated(data, _service_readings(data, resource, table))
+    yield from _erasure_readings(data, resource)
 
 
 def _attribute_readings(data: ClusterData, resource: str, table: AgentTable) -> Iterator[Reading]:
@@ -63,10 +67,22 @@ def _position_readings(data: ClusterData, resource: str, table: AgentTable) -> I
     """Yield the copies that are behind another.  The highest position proves nothing: a node may not have reported."""
     name = table.position.format(resource)
     texts = {node: values.get(name, "").strip() for node, values in data.attributes.items()}
-    positions = {node: int(text) for node, text in texts.items() if _POSITION.fullmatch(text)}
+    positions = {node: position for node, text in texts.items() if (position := position_of(text)) is not None}
     for node, position in positions.items():
         if position < max(positions.values()):
             yield Reading(END_OF_TIME, node, name, CopyState.STALE, f"{name}={position}")
+
+
+def position_of(text: str) -> int | None:
+    """Return the position that the value of an attribute gives, if any."""
+    return int(text) if _POSITION.fullmatch(text) else None
+
+
+def _erasure_readings(data: ClusterData, resource: str) -> Iterator[Reading]:
+    for node in cluster_nodes(data):
+        if erasure := erasure_of(data, resource, node):
+            text = "missing" if erasure.is_missing else "rebuilt"
+            yield Reading(END_OF_TIME, node, erasure.path, CopyState.STALE, text, next(iter(erasure.sources), None))
 
 
 def _agent_readings(data: ClusterData, resource: str, states: States) -> Iterator[Reading]:
@@ -81,14 +97,19 @@ def _service_readings(data: ClusterData, resource: str, table: AgentTable) -> It
         return
     replicas = [row.node for row in states_of(data, resource) if row.role in UNPROMOTED]
     only_replica = replicas[0] if len(replicas) == 1 else None
-    reader = log_reader(data)
-    files = {name for name, log in reader.logs.items() if log.is_of_services or table.log_name in name.split("/")[-1]}
-    for message in reader.messages(
-        files=files, own_logs=lambda path: table.log_name in path, backwards=True, most_lines=MAX_LINES_READ
-    ):
+    for message in service_messages(data, table):
         node = message.node or only_replica
         if node and (said := _state_in(table.service_messages, message.text)):
             yield Reading(message.time_us, node, LOG, *said, message.source, is_change=True)
+
+
+def service_messages(data: ClusterData, table: AgentTable, window: Window = ALL_TIMES) -> Iterator[LogMessage]:
+    """Yield the lines of a service's own logs on all nodes, the latest first."""
+    reader = log_reader(data)
+    files = {name for name, log in reader.logs.items() if log.is_of_services or table.log_name in name.split("/")[-1]}
+    yield from reader.messages(
+        window, files=files, own_logs=lambda path: table.log_name in path, backwards=True, most_lines=MAX_LINES_READ
+    )
 
 
 def _state_in(states: States, message: str) -> tuple[CopyState, str] | None:

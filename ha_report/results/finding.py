@@ -172,6 +172,7 @@ class Finding(NamedTuple):
     claim: Claim = Claim()  # the same as data, for decisions
     # The decision sets `cause`, and a rule adds parts.  In a finished finding, `parts` and `cause` each have the full text.
     parts: tuple[Part, ...] = ()
+    protect: tuple[str, ...] = ()  # the first lines of `remedy`, which save a copy of data; no step may precede them
     restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
     workaround: tuple[str, ...] = ()  # the lines that bring it back at once, whatever the cause
     observed: TroubleEvidence | None = None  # added for reports, by content/chosen_evidence.py

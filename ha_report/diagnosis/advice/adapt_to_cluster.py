@@ -1,4 +1,4 @@
-"""Adapts a remedy to the programs that a cluster has, and inserts the commands' warnings.
+"""Adapts a remedy to the programs that a cluster has, inserts the commands' warnings, and protects its data.
 
 Symptoms and rules are written for Pacemaker on corosync under systemd.
 """
@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from itertools import groupby, pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice.bundles import redirect_to_bundle
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.logs_and_checks import JOURNAL_KERNEL_FILTER, system_log
@@ -26,6 +27,10 @@ _PACEMAKERS_PROGRAMS = ("pacemakerd ", "journalctl -u pacemaker ")
 
 def for_this_cluster(data: ClusterData, steps: Iterable[str]) -> tuple[str, ...]:
     """Adapt the steps to this cluster. Unavailable commands are dropped, with the sentence that introduces them."""
+    if replicated_resources(data):
+        from ha_report.diagnosis.advice.save_copies import with_copies_saved  # noqa: PLC0415 - only with replication
+
+        steps = with_copies_saved(data, steps)
     lines: list[str] = []
     for are_commands, run in groupby(steps, key=lambda step: isinstance(step, Command)):
         if not are_commands:

@@ -16,6 +16,8 @@ from ha_report.cluster.config.lookups import clone_of, parameters_of, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, results_of
 from ha_report.cluster.model.core import PROMOTED, OcfRc
 from ha_report.cluster.operations.model import Failure
+from ha_report.copies.data_warnings import erased_primary
+from ha_report.copies.directories import data_directory
 from ha_report.copies.drbd_recovery import has_unseen_disk, may_be_forced
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.model import BROKEN, CopyState
@@ -152,6 +154,9 @@ def rebuild_replica(data: ClusterData, resource: str, node: str) -> Iterator[str
     if only_current_copy(data, resource) == node:
         yield _keep_only_copy(node)
         return
+    if erased := erased_primary(data, resource):  # there is no primary to copy from
+        yield from steps_after_erasure(data, resource, erased[0])
+        return
     yield from _copy_steps(data, resource, node)
 
 
@@ -194,6 +199,9 @@ def rebuild_standby(data: ClusterData, resource: str, node: str) -> Iterator[str
 def keep_newest_data(data: ClusterData, resource: str) -> Iterator[str]:
     """Yield the steps to find out which PostgreSQL server has the latest changes, before any are lost."""
     promoted = promoted_nodes(data, resource)
+    if erased := erased_primary(data, resource):
+        yield from steps_after_erasure(data, resource, erased[0])
+        return
     if not promoted and (node := only_current_copy(data, resource)):
         yield _keep_only_copy(node)
         return
@@ -211,6 +219,21 @@ def keep_newest_data(data: ClusterData, resource: str) -> Iterator[str]:
     yield databases.POSTGRESQL_DATA.fill(**_postgresql_settings(data, resource)).on(Phrase("each node"))
 
 
+def steps_after_erasure(data: ClusterData, resource: str, node: str) -> Iterator[str]:
+    """Yield the steps for a last primary whose data is gone.  No command promotes an older copy: that gives it up."""
+    yield Phrase(
+        "Write nothing to the disk of {path} on {node}. If the data was only moved, or its file system is not mounted,"
+        " put it back. Otherwise restore it from a backup and the archived logs.",
+        path=data_directory(data, resource, node),
+        node=node,
+    )
+    yield Phrase(
+        "Keep the older data on {nodes}. Promoting it gives up all later changes, which is for the owner of the data to"
+        " decide.",
+        nodes=listed(copy.node for copy in copies_at(data, resource) if copy.node != node),
+    )
+
+
 def _keep_only_copy(node: str) -> str:
     return Phrase("{node} has the only current data: do not rebuild it, and promote no other node.", node=node)
 
@@ -218,6 +241,9 @@ def _keep_only_copy(node: str) -> str:
 def unlock_postgresql(data: ClusterData, resource: str, node: str, lock: str | None = None) -> Iterator[str]:
     """Yield the steps that let a former primary start although pgsql has left its lock file; none if it is running."""
     if node in resource_location(data, resource).running:
+        return
+    if erased := erased_primary(data, resource):
+        yield from steps_after_erasure(data, resource, erased[0])
         return
     if only_current_copy(data, resource) == node:
         step = Phrase(
@@ -267,7 +293,7 @@ def steps_for_data(data: ClusterData, failure: Failure) -> Iterator[str]:
         yield from unlock_postgresql(data, resource, node)
         return
     yield from keep_newest_data(data, resource)
-    if failure.agent_type == "pgsql" and node and is_down_now(data, resource):
+    if failure.agent_type == "pgsql" and node and is_down_now(data, resource) and not erased_primary(data, resource):
         reason = Phrase("If the agent has left PGSQL.lock on {node}, it refuses to start there.", node=node)
         yield Phrase.joined([reason, _lock_warning(node)])
         yield _remove_lock(data, resource, node)

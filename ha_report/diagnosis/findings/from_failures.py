@@ -27,7 +27,7 @@ from ha_report.diagnosis.findings.title import open_question_of, title_of_failur
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
 from ha_report.facts.of_failures import failure_ids
 from ha_report.history.disabled_periods import REMOVED
-from ha_report.history.last_state import resource_location
+from ha_report.history.last_state import promoted_nowhere, resource_location
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
 from ha_report.history.run_gaps import is_superseded
@@ -381,5 +381,7 @@ def _outcome(data: ClusterData, failures: list[Failure]) -> str | None:
         return None
     running = resource_location(data, last.resource).running
     if not running or any(failure.node in running for failure in failures):
+        return None
+    if last.resource in promoted_nowhere(data):  # its other instances serve nobody
         return None
     return Phrase("it runs on {nodes}", nodes=listed(running))

@@ -8,6 +8,7 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.copies.agent_tables import GALERA, PGSQL
 from ha_report.copies.bootstrap import awaited_nodes
+from ha_report.copies.data_warnings import erased_primary
 from ha_report.copies.model import Copy
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copy_proof, latest_primary, only_current_copy, refused_copies
@@ -19,6 +20,7 @@ from ha_report.diagnosis.advice import (
     unlock_postgresql,
     watch_attributes,
 )
+from ha_report.diagnosis.advice.repair_by_hand import steps_after_erasure
 from ha_report.diagnosis.causes.cause import Cause
 from ha_report.diagnosis.causes.decide import cause_from_evidence
 from ha_report.diagnosis.findings.from_cause import decided_finding
@@ -47,16 +49,12 @@ def wait_finding(data: ClusterData, resource: str, dependents: Sequence[str]) ->
     refused, former = refused_copies(data, resource), former_primary(data, resource)
     if not refused or former is None:
         return None
-    warning = Phrase(
-        "Do not force a promotion unless {former} is lost for good: what only {former} has would be lost.",
-        former=former,
-    )
     copy = refused[0]
     lag = _lag_cause(data, resource, copy)
     draft = Finding(
         parts=tuple(_lag_parts(data, copy, lag)),
         evidence=copy_proof(data, copy),
-        remedy=(*_steps_to_bring_back(data, resource, former), warning, *_steps_to_follow(copy, lag)),
+        remedy=(*_steps_for_primary(data, resource, former), *_steps_to_follow(copy, lag)),
         claim=Claim(waits_for=_recorded_failure(data, resource, former)),
     )
     return refusal_finding(data, [resource, *dependents], copy, draft)
@@ -105,7 +103,7 @@ def _bootstrap_finding(data: ClusterData, names: Sequence[str], nodes: Sequence[
     )
     draft = Finding(
         evidence=status_lines_with_marks(data, "", GALERA.position.format(resource)),
-        remedy=tuple(chain(*dict.fromkeys(tuple(_steps_to_bring_back(data, resource, node)) for node in nodes))),
+        remedy=tuple(chain(*dict.fromkeys(tuple(steps_to_bring_back(data, resource, node)) for node in nodes))),
         claim=Claim(waits_for=tuple(chain(*(_recorded_failure(data, resource, node) for node in nodes)))),
     )
     return _unpromoted_finding(data, names, None, draft, offer)
@@ -124,7 +122,19 @@ def _unpromoted_finding(
     return decided_finding(data, trouble, draft, offer)
 
 
-def _steps_to_bring_back(data: ClusterData, resource: str, node: str) -> Iterator[str]:
+def _steps_for_primary(data: ClusterData, resource: str, former: str) -> Iterator[str]:
+    if erased_primary(data, resource):
+        yield from steps_after_erasure(data, resource, former)
+        return
+    yield from steps_to_bring_back(data, resource, former)
+    yield Phrase(
+        "Do not force a promotion unless {former} is lost for good: what only {former} has would be lost.",
+        former=former,
+    )
+
+
+def steps_to_bring_back(data: ClusterData, resource: str, node: str) -> Iterator[str]:
+    """Yield the steps that let the cluster run a resource on a node again."""
     steps: list[str] = []
     if not is_node_up(data, node):
         steps += (

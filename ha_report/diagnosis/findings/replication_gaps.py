@@ -10,8 +10,10 @@ from ha_report.copies.gaps import gaps_in_window, repaired_us
 from ha_report.copies.model import Copy, ReplicationGap
 from ha_report.copies.network_changes import network_change_before
 from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.setbacks import endangered_copies
 from ha_report.copies.states import copy_proof
 from ha_report.diagnosis.advice.replicas import show_replication
+from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
@@ -43,6 +45,8 @@ def latest_gaps(data: ClusterData, resource: str) -> list[ReplicationGap]:
 def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
     """Return the finding on a gap, with the cause that the replica's messages give."""
     clause, command = gap_clause(data, gap), show_replication(data, gap)
+    # Whatever repairs the replication lets the primary overwrite this copy.
+    saving = protecting_steps(data) if (gap.resource, gap.copy.node) in endangered_copies(data) else ()
     step = Phrase("Keep {resource} running on {node}. Check the replication:", resource=gap.resource, node=gap.primary)
     draft = Finding(
         severity="warning",
@@ -51,12 +55,12 @@ def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
         time=utc(gap.begin_us),
         evidence=copy_proof(data, gap.copy),
         parts=(*network_parts(data, gap.copy), *_risk_parts(data, gap)),
-        remedy=() if gap.end_us else (step, command),
+        remedy=() if gap.end_us else (*saving, step, command),
         verify=(Phrase("{node} must follow the primary again:", node=gap.copy.node), command),
         claim=Claim(depth=Depth.FAILURE, over_us=repaired_us(data, gap), lacks_redundancy=gap.end_us is None),
     )
     offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
-    frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why))
+    frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why), before=saving)
     return decided_finding(data, trouble_of_gap(data, gap), draft, offer, frame=frame)
 
 

@@ -1,11 +1,11 @@
-"""Builds the finding on a start or promotion of a replica that has not ended, if the files hint at why."""
+"""Builds the finding on a start, promotion or notification of a replica that has not ended, if the files hint at why."""
 
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import states_of
-from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import PROMOTED, ResourceState
+from ha_report.cluster.event_lookups import events_about, quotes, time_or_end
+from ha_report.cluster.model.core import PROMOTED, Event, ResourceState
 from ha_report.cluster.model.node_system import PathStatus
 from ha_report.cluster.nodes.node_paths import statuses_of
 from ha_report.cluster.nodes.service_needs import needs_of
@@ -19,8 +19,10 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.trouble_context import lasting_outages
+from ha_report.history.last_state import resource_location
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Basis, Claim, Finding
+from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles.from_replicas import trouble_of_pending
 from ha_report.troubles.model import Trouble
@@ -39,6 +41,58 @@ def stalled_promotions(data: ClusterData) -> Iterator[Finding]:
             joining = [instance for instance in instances if instance.role == "Promoting"]
             draft = Finding(severity="warning", resource=resource, claim=Claim(lacks_redundancy=True))
             yield from filter(None, [first_stalled(data, joining, draft)])
+
+
+def stalled_notification(data: ClusterData, stopped: Sequence[str]) -> Finding | None:
+    """Return the finding that `stopped` resources wait for a replica that does not finish its notification.
+
+    The cluster runs no further transition until it has the result, or the operation times out.
+    """
+    for resource in replicated_resources(data):
+        for node in resource_location(data, resource).running:
+            request = _open_notification(data, resource, node)
+            if request and (
+                trouble := trouble_of_pending(data, resource, node, "notify", lasting_outages(data, stopped))
+            ):
+                return _notification_finding(data, trouble, request, stopped)
+    return None
+
+
+def _open_notification(data: ClusterData, resource: str, node: str) -> Event | None:
+    """Return the request of a notification, if the log that has it goes on for long without a result."""
+    events = events_about(data, [resource], "operation-requested", "operation-result")
+    last = next((event for event in reversed(events) if event.writer == node and event.time_us), None)
+    if last is None or (last.kind, last.operation) != ("operation-requested", "notify"):
+        return None
+    ends_us = (entry.last_time_us for entry in data.inputs if entry.path == last.file)
+    return last if any(end_us and end_us - time_or_end(last) >= DEFAULT_TIMEOUT for end_us in ends_us) else None
+
+
+def _notification_finding(data: ClusterData, trouble: Trouble, request: Event, stopped: Sequence[str]) -> Finding:
+    resource, node = trouble.resource, trouble.node
+    clause = Phrase(
+        "{waiting} is waiting for the notify operation of {resource} on {node}",
+        waiting=stopped[0],
+        resource=resource,
+        node=node,
+    )
+    draft = Finding(
+        resource=resource,
+        node=node,
+        time=utc(request.time_us),
+        evidence=quotes(data, [request]),
+        remedy=(
+            Phrase(
+                "If it does not finish, read what {resource} and its agent logged on {nodes}.",
+                resource=resource,
+                nodes=node,
+            ),
+        ),
+        claim=Claim(resources=tuple(stopped)),
+    )
+    frame = FindingFrame(lambda why: Phrase("{title}: {why}", title=clause, why=why))
+    offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
+    return decided_finding(data, trouble, draft, offer, frame=frame, match=_symptom_of(data, trouble, "notify"))
 
 
 def first_stalled(

@@ -1,6 +1,7 @@
 """Adapts a remedy to the current state: drops disruptive steps if the trouble is over, or marks those that restore service."""
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.impact.corrected_parameters import is_needless_change, without_needless_changes
 from ha_report.facts.all_facts import facts_during
@@ -47,8 +48,17 @@ def _is_drastic(command: Command) -> bool:
     return command.effect in ("destroys", "powers off") or bool(stops or _RESTARTS.search(command))
 
 
+def _with_protecting_steps(data: ClusterData, finding: Finding) -> Finding:
+    if not replicated_resources(data):
+        return finding
+    from ha_report.diagnosis.advice.save_copies import protecting_steps  # noqa: PLC0415 - only with replication
+
+    return finding._replace(protect=tuple(line for line in finding.remedy if line in protecting_steps(data)))
+
+
 def with_restoring_steps(data: ClusterData, finding: Finding) -> Finding:
     """Mark the steps of a remedy that restore service, if an affected resource or node is still down."""
+    finding = _with_protecting_steps(data, finding)
     if finding.claim.over_us is not None or finding.claim.is_about_future or not finding.remedy:
         return finding
     is_impaired = not affected_resources(data, finding).isdisjoint(impaired_resources(data))

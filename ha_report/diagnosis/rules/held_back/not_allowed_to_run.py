@@ -16,6 +16,7 @@ from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.cluster.nodes.ping_attributes import nodes_without_ping
 from ha_report.cluster.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.cluster.operations.folded_failures import failures
+from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice import (
     constraints_of,
     fence_devices_now,
@@ -123,7 +124,7 @@ def start_refused(data: ClusterData) -> Iterator[Finding]:
     ]
     yield from (*findings, *drbd_constraint_findings(data, findings))
     if not is_split and not any(finding.resource for finding in findings):
-        yield from _unexplained_stop_findings(data, stopped)
+        yield from _notification_findings(data, stopped) or _unexplained_stop_findings(data, stopped)
 
 
 def _stopped_without_failure(data: ClusterData) -> list[str]:
@@ -219,6 +220,14 @@ def _disabled_finding(data: ClusterData, name: str, setting: ManualSetting, edge
         remedy=setting.remedy,
     )
     return decided_finding(data, trouble, draft, offer)
+
+
+def _notification_findings(data: ClusterData, stopped: list[str]) -> list[Finding]:
+    if not (stopped and replicated_resources(data)):
+        return []
+    from ha_report.diagnosis.findings.stalled_operations import stalled_notification  # noqa: PLC0415 - rarely needed
+
+    return list(filter(None, [stalled_notification(data, stopped)]))
 
 
 def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
