@@ -3,10 +3,10 @@
 from ha_report import __version__
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.content.build_report import build_report
+from ha_report.content.build_summary import ANY_INCIDENT, Question
 from ha_report.content.event_importance import event_columns_of
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
-from ha_report.incidents.model import Incident
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.masking.mask import Mask
 from ha_report.page_logs.gather import all_logs, logs_around_incidents
@@ -16,14 +16,14 @@ from reports.write_report import ReportContents
 
 
 def report_on(
-    data: ClusterData, mask: Mask | None = None, chosen: Incident | None = None, logs: str = "incidents"
+    data: ClusterData, mask: Mask | None = None, question: Question = ANY_INCIDENT, logs: str = "incidents"
 ) -> ReportContents:
     """Return the contents of a report, by default without secrets; the files of `data` must be open.
 
     `logs` says which lines the page holds: "none", those that bear on the "incidents", all those "nearby", or "all".
     """
-    findings = findings_of(data, chosen)
-    report = build_report(data, findings, version=__version__, answers=answers_of(data), chosen=chosen)
+    findings = findings_of(data, question.incident)
+    report = build_report(data, findings, version=__version__, answers=answers_of(data), question=question)
     mask = mask or Mask(data)
     scope, contexts = LineScope(data, report), report.contexts
     report.contexts = {line: scope.narrowed(context) for line, context in contexts.items()}

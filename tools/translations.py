@@ -22,7 +22,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from ha_report import translation
 from ha_report.cluster.changes import model
-from ha_report.content.answer import healthy_headline, unexplained_headline
+from ha_report.content.answer import healthy_headline
 from ha_report.diagnosis.checks.run import SUBJECTS
 from ha_report.knowledge.base import built_in_symptoms, known_issues
 from ha_report.knowledge.checks import check_texts
@@ -51,8 +51,6 @@ def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     yield from (("ha_report/wording/labels.py", text) for text in texts_of_labels)
     changes = (*model.SENTENCES.values(), *model.SENTENCES_WITH_USER.values(), model.FALLBACK_SENTENCE)
     yield from (("ha_report/cluster/changes/model.py", text) for text in changes)
-    failed = (*unexplained_headline.FAILURE_TEMPLATES.values(), unexplained_headline.DEFAULT_FAILURE_TEMPLATE)
-    yield from (("ha_report/content/answer/unexplained_headline.py", text) for text in failed)
     counted = (
         *healthy_headline.SEVERITY_COUNT_TEXTS.values(),
         healthy_headline.NO_FAILURE,

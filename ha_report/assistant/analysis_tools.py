@@ -8,6 +8,7 @@ from ha_report.audit.audit import audit_of
 from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import base_name
+from ha_report.content.build_summary import Question
 from ha_report.incidents.choice import chosen_incident
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.logs.reader.line_times import overlaps
@@ -31,7 +32,7 @@ _MAX_CITED = 3  # lines for one fact
 def report(bundle: OpenBundle, skip: int, *, brief: bool, choice: str = "") -> str:
     """Return the text of report.md or of `show --brief`, and what could not be read."""
     chosen = chosen_incident(bundle.data, choice[:LONG_LINE]) if choice else None
-    full_report = report_on(bundle.data, bundle.mask, chosen=chosen, logs="none").report
+    full_report = report_on(bundle.data, bundle.mask, Question(chosen), logs="none").report
     text = "\n".join(brief_view.lines(full_report, _BRIEF_TERMINAL)) if brief else ticket.render(full_report)
     text += "".join(_incident_lines(bundle, full_report))
     text += "".join(f"\nNot read: {problem}" for problem in bundle.problems)
@@ -44,7 +45,7 @@ def _incident_lines(bundle: OpenBundle, full_report: Report) -> Iterator[str]:
     yield f"\nThe files hold {full_report.incident_count:,} incidents; `incident` chooses one. The latest:"
     for entry in full_report.in_local_time.incidents[-_MAX_INCIDENTS:]:
         time = bundle.format_time(entry.begin.time_us) if entry.begin.time_us else "time unknown"
-        title = "(told above)" if entry.number == full_report.told else one_line(entry.title)
+        title = "(told above)" if entry.number == full_report.answer.incident else one_line(entry.title)
         yield f"\n{entry.number}. {time} {title}"
 
 

@@ -105,6 +105,7 @@ LOG_READ_BEFORE = 120 * SECOND  # a suggested command reads the log from this lo
 LOG_READ_AFTER = 60 * SECOND  # and up to this long after it
 WHOLE_RUN_LOGGED = 600 * SECOND  # a log that begins closer to a failure may be an excerpt
 QUICK_RECOVERY = 10 * SECOND  # nobody asks why a shorter one took so long
+NOTABLE_PHASE = 40 * SECOND  # of an outage; a shorter one is not worth a sentence on the first screen
 EXCERPT_LEAD_IN = 2 * SECOND  # the key events of an incident begin this long before its first trouble
 LOG_REACHES_FAILURE = 60 * SECOND  # a log that ends this shortly before a failure covers it
 STATUS_AFTER_INCIDENT = 30 * SECOND  # a snapshot this soon after the last event shows how the incident ended

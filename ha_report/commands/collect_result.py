@@ -98,5 +98,5 @@ def _print_verdict(report: Report, manifest: Manifest, language: str) -> None:
     stopped = manifest.stopped_nodes()
     if stopped and len(stopped) == len(manifest.nodes):
         click.echo(f"No cluster runs on {', '.join(stopped)}.")
-    if not stopped or report.verdict.severity != "notice":
+    if not stopped or report.headline.severity != "notice":
         click.echo("\n".join(state_and_headline(report, terminal(language))))

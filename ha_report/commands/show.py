@@ -18,7 +18,7 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
-from ha_report.content.build_summary import build_summary
+from ha_report.content.build_summary import Question, build_summary
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
 from ha_report.errors import CHECK_FAILED
 from ha_report.incidents.choice import chosen_incident
@@ -42,6 +42,7 @@ class ViewOptions(NamedTuple):
     check: bool = False
     pager: bool = True
     redact: bool = True
+    is_about_present: bool = False  # an incident that is over counts only while the CIB records its failure
 
     def validate(self, *, has_choice: bool = False) -> None:
         """Raise a usage error if options exclude each other; `has_choice` says whether --incident was given."""
@@ -132,22 +133,25 @@ def answer_on(
     """Diagnose a cluster whose files are open.  With `arguments`, another command reads the same files."""
     diagnosis, mask = diagnosis_of(data, chosen), Mask(data, secrets=view.redact)
     print_problems(mask.warnings)
+    question = Question(chosen, view.is_about_present)
     has_error = any(finding.severity == "error" for finding in diagnosis.findings)
     status = CHECK_FAILED if view.check and has_error else None
     if view.trace:
         text = _trace_text(data, diagnosis, mask)
     elif view.form == "markdown":
-        text = _markdown_report(data, chosen, mask, view.language)
+        text = _markdown_report(data, question, mask, view.language)
     elif view.brief or view.form != "text":
-        quotes = view.brief or view.form == "json"
-        summary = mask(build_summary(data, diagnosis.findings, version=__version__, chosen=chosen, quotes=quotes))
+        is_short = view.form in ("nagios", "prometheus")
+        summary = mask(
+            build_summary(data, diagnosis.findings, version=__version__, question=question, is_short=is_short)
+        )
         text = _short_report(summary, view.form, view.language)
         if view.form == "nagios":
             status = nagios_and_prometheus.status_of(summary.state).value
     elif view.everything:
-        text = _full_report(data, diagnosis, chosen, mask, view.language)
+        text = _full_report(data, diagnosis, question, mask, view.language)
     else:
-        text = _default_report(data, diagnosis, chosen, mask, view.language, arguments)
+        text = _default_report(data, diagnosis, question, mask, view.language, arguments)
     return Printout(text, status)
 
 
@@ -157,11 +161,11 @@ def print_and_exit(answer: Printout, view: ViewOptions, problems: list[str]) -> 
     exit_with_problems(problems, answer.exit_status)
 
 
-def _markdown_report(data: ClusterData, chosen: Incident | None, mask: Mask, language: str) -> str:
+def _markdown_report(data: ClusterData, question: Question, mask: Mask, language: str) -> str:
     from ha_report.reporting import report_on  # noqa: PLC0415
     from reports.markdown import ticket  # noqa: PLC0415
 
-    return ticket.render(report_on(data, mask, chosen, logs="none").report, language).removesuffix("\n")
+    return ticket.render(report_on(data, mask, question, logs="none").report, language).removesuffix("\n")
 
 
 def _short_report(summary: Summary, form: str, language: str) -> str:
@@ -181,7 +185,7 @@ def _short_report(summary: Summary, form: str, language: str) -> str:
 def _default_report(
     data: ClusterData,
     diagnosis: Diagnosis,
-    chosen: Incident | None,
+    question: Question,
     mask: Mask,
     language: str,
     arguments: Sequence[str],
@@ -189,15 +193,15 @@ def _default_report(
     from ha_report.content.build_report import build_without_timeline  # noqa: PLC0415
     from reports.terminal import default_view  # noqa: PLC0415
 
-    report = mask(build_without_timeline(data, diagnosis.findings, version=__version__, chosen=chosen))
+    report = mask(build_without_timeline(data, diagnosis.findings, version=__version__, question=question))
     return "\n".join(default_view.lines(report, options.terminal(language), arguments))
 
 
-def _full_report(data: ClusterData, diagnosis: Diagnosis, chosen: Incident | None, mask: Mask, language: str) -> str:
+def _full_report(data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask, language: str) -> str:
     from ha_report.content.build_report import build_for_terminal  # noqa: PLC0415
     from reports.terminal import full_view  # noqa: PLC0415
 
-    report = mask(build_for_terminal(data, diagnosis.findings, version=__version__, chosen=chosen))
+    report = mask(build_for_terminal(data, diagnosis.findings, version=__version__, question=question))
     settings = {"encoding": sys.stdout.encoding or "ascii", "language": language}
     lines = full_view.lines(report, colour=screen.wants_colour(), width=screen.width(), **settings)
     return "\n".join(lines)

@@ -88,6 +88,7 @@ def status(
     ha-report status --from-node node01 -u root
     """  # noqa: D301 - click needs a literal backspace
     view = ViewOptions(form, language, brief=brief, everything=everything, check=check, pager=pager)
+    view = view._replace(is_about_present=begin is None and choice is None)
     view.validate(has_choice=choice is not None)
     options.window_of(begin, None, None)
     with temporary_folder() as folder:
@@ -123,10 +124,10 @@ def _healthy_answer(data: ClusterData, view: ViewOptions) -> Printout | None:
     """Return the answer if the CIB shows nothing wrong: by default, only the state and the headline."""
     if data.failed_operations:
         return None
-    summary = build_summary(data, findings_of(data), version=__version__, quotes=False)
-    if not summary.verdict.is_healthy:
+    summary = build_summary(data, findings_of(data), version=__version__, is_short=True)
+    if not summary.headline.is_healthy:
         return None
-    if view.form != "text" or view.everything or summary.verdict.reminder or summary.pressing_findings:
+    if view.form != "text" or view.everything or summary.headline.reminder or summary.answer.other_troubles:
         return answer_on(data, view)
     mask = Mask(data)
     summary = mask(summary)

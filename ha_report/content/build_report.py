@@ -9,9 +9,17 @@ from ha_report.cluster.changes.limits import notes_on_limits
 from ha_report.cluster.config.service_names import has_hana
 from ha_report.cluster.model.core import NodeState, Source
 from ha_report.cluster.nodes.node_differences import differences_of
-from ha_report.content.answer.headline import older_failures
-from ha_report.content.answer.told_incident import untold_findings
-from ha_report.content.build_summary import base_summary, group_failures
+from ha_report.content.answer.build_answer import whole_answer
+from ha_report.content.answer.headline import finding_on_fault
+from ha_report.content.build_summary import (
+    ANY_INCIDENT,
+    Question,
+    choose,
+    group_failures,
+    shown_findings,
+    state_of,
+    summary_of,
+)
 from ha_report.content.chosen_evidence import with_evidence
 from ha_report.content.context_lines import line_contexts, with_routine_marked
 from ha_report.content.event_importance import change_rows, event_table_of, quoted_rows
@@ -21,15 +29,14 @@ from ha_report.content.open_cause import time_to_look_at
 from ha_report.content.proof_lines import proofs_of
 from ha_report.copies.replicated import replicated_resources
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.model import Incident
 from ha_report.incidents.story.outdated import is_outdated
-from ha_report.incidents.their_findings import findings_in
 from ha_report.logs.lines.line_map import in_original_lines
+from ha_report.results.finding import Topic
 from reports.content.report_data import Excerpt, Placement, Report, StoryStep, Timeline
 from reports.incident_list.model import IncidentEntry
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
 
     from ha_report.cluster.cluster_data import ClusterData
     from ha_report.cluster.model.core import Evidence
@@ -39,7 +46,7 @@ if TYPE_CHECKING:
     from reports.summary.summary_data import Summary
 
 _FINDINGS_IN_FULL_VIEW = 30  # more than it lists
-_INCIDENTS_BY_DEFAULT, _INCIDENTS_IN_FULL_VIEW = 5, 20
+_INCIDENTS_IN_FULL_VIEW = 20
 
 
 def build_report(
@@ -48,23 +55,25 @@ def build_report(
     *,
     version: str,
     answers: ClusterAnswers | None = None,
-    chosen: Incident | None = None,
+    question: Question = ANY_INCIDENT,
 ) -> Report:
     """Return the complete report.
 
-    `findings` are ranked with the root cause first. `answers` say where each resource may run.
-    With `chosen`, it has only the findings of that incident.
+    `answers` say where each resource may run.  A report on a chosen incident has only the findings of that incident.
     """
     from ha_report.content.configuration_table import settings_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.content.incident_list.outage_state import with_outage_states  # noqa: PLC0415 - for the page
-    from ha_report.content.incident_tabs import other_tabs, tab_periods, with_evidence_for_tabs  # noqa: PLC0415 - a terminal shows none
+    from ha_report.content.incident_tabs import other_tabs, tab_findings, tab_periods  # noqa: PLC0415 - a terminal shows none
     from ha_report.content.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.content.ticket_details import ticket_details  # noqa: PLC0415 - a terminal shows none
     from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window  # noqa: PLC0415 - a terminal shows none
 
-    shown = with_evidence_for_tabs(data, with_evidence(data, _shown_findings(data, findings, chosen)))
-    report = _base_report(data, shown, version, chosen, all_findings=findings, latest=None)
-    report.incidents = with_outage_states(report, report.incidents)
+    findings = _with_evidence_on(
+        data, findings, [*shown_findings(data, findings, question), *tab_findings(data, findings)]
+    )
+    report = _base_report(data, findings, version, question)
+    shown = report.findings
+    report.incidents = with_outage_states(report, _entries(data, findings, report, question, latest=None))
     report.story = _story(data, report)
     report.timeline = _focused_timeline(data, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(data, report)
@@ -87,22 +96,23 @@ def build_report(
         report.hana_periods = tuple(hana_periods(data))
     report.settings, report.changes = settings_of(data), changes_of(data)
     report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in data.strangers)
-    report.older_failures = older_failures(data, shown, report.verdict)
+    report.older_failures = _older_failures(data, report)
     report.differences = tuple(differences_of(data, shown))
     report.postmortem = postmortem_of(data, report)
-    report.tabs = () if chosen else other_tabs(data, report)
-    report.tab_periods, report.linked_findings = tab_periods(report), _linked_findings(report)
+    report.tabs = () if question.incident else other_tabs(data, report)
+    report.tab_periods = tab_periods(report)
     report.ticket = ticket_details(data, report)
     report.contexts = with_routine_marked(data, report)
     return in_original_lines(report, data.line_maps)
 
 
 def build_for_terminal(
-    data: ClusterData, findings: Sequence[Finding], *, version: str, chosen: Incident | None = None
+    data: ClusterData, findings: Sequence[Finding], *, version: str, question: Question = ANY_INCIDENT
 ) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
-    shown = with_evidence(data, _shown_findings(data, findings, chosen), most=_FINDINGS_IN_FULL_VIEW)
-    report = _base_report(data, shown, version, chosen, all_findings=findings, latest=_INCIDENTS_IN_FULL_VIEW)
+    findings = _with_evidence_on(data, findings, shown_findings(data, findings, question)[:_FINDINGS_IN_FULL_VIEW])
+    report = _base_report(data, findings, version, question)
+    report.incidents = _entries(data, findings, report, question, latest=_INCIDENTS_IN_FULL_VIEW)
     report.story = _story(data, report)
     report.timeline = _focused_timeline(data, report, for_terminal=True)
     if not report.story:
@@ -111,34 +121,50 @@ def build_for_terminal(
 
 
 def build_without_timeline(
-    data: ClusterData, findings: Sequence[Finding], *, version: str, chosen: Incident | None = None
+    data: ClusterData, findings: Sequence[Finding], *, version: str, question: Question = ANY_INCIDENT
 ) -> Report:
     """Return as much of the report as `show` prints by default."""
-    shown = with_evidence(data, _shown_findings(data, findings, chosen), most=1)
-    report = _base_report(data, shown, version, chosen, all_findings=findings, latest=_INCIDENTS_BY_DEFAULT)
-    return in_original_lines(report, data.line_maps)
+    return in_original_lines(_base_report(data, findings, version, question), data.line_maps)
 
 
-def _shown_findings(data: ClusterData, findings: Sequence[Finding], chosen: Incident | None) -> Sequence[Finding]:
-    return findings_in(data, findings, chosen) if chosen else findings
+def _with_evidence_on(data: ClusterData, findings: Sequence[Finding], wanted: Iterable[Finding]) -> list[Finding]:
+    """Return the findings, with evidence on the `wanted` ones.  Those on a fault's earlier incidents can be wanted, too."""
+    wanted_ids = set(map(id, wanted))
+
+    def completed(finding: Finding) -> Finding:
+        repeats = finding.claim.repeats
+        new = with_evidence(data, [finding])[0] if id(finding) in wanted_ids else finding
+        return new._replace(claim=new.claim._replace(repeats=tuple(map(completed, repeats)))) if repeats else new
+
+    return list(map(completed, findings))
+
+
+def _older_failures(data: ClusterData, report: Report) -> tuple[Finding, ...]:
+    """Return the failures from before the logs, which only a status output or the CIB still records."""
+    by_resource_and_node: dict[tuple[str | None, str | None], Finding] = {}  # one for each resource and node
+    for finding in report.other_findings:
+        is_failure = finding.severity == "error" or finding.claim.topic == Topic.OLD_RECORD
+        if is_failure and is_outdated(data, finding):
+            by_resource_and_node.setdefault((finding.resource, finding.node), finding)
+    return tuple(by_resource_and_node.values())
 
 
 def _entries(
-    data: ClusterData, findings: Sequence[Finding], report: Report, chosen: Incident | None, *, latest: int | None
+    data: ClusterData, findings: Sequence[Finding], report: Report, question: Question, *, latest: int | None
 ) -> tuple[IncidentEntry, ...]:
     """Return the list of incidents.  A report on a chosen one lacks the findings of the others."""
-    entries = incident_entries(data, findings, report.told, latest=latest)
-    if chosen is None:
+    entries = incident_entries(data, findings, report.answer.incident, latest=latest)
+    if question.incident is None:
         return entries
-    positions = {}
-    if report.verdict.finding:
-        positions = {report.told: report.findings.index(report.verdict.finding)}
+    numbers = [finding.claim.number for finding in report.findings]
+    leading = report.answer.leading_finding
+    positions = {report.answer.incident: numbers.index(leading.claim.number)} if leading else {}
     return tuple(entry._replace(finding=positions.get(entry.number)) for entry in entries)
 
 
 def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) -> Timeline | None:
     """Return the timeline, focused on the time of the leading finding."""
-    leading = report.verdict.finding
+    leading = report.headline.finding
     candidates = [leading] if leading else [entry for entry in report.findings if not is_outdated(data, entry)]
     time = next((finding.time for finding in candidates if finding.time is not None), None)
     from ha_report.content.timeline.build_timeline import build_timeline  # noqa: PLC0415 - most views have none
@@ -146,19 +172,15 @@ def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) 
     return build_timeline(data, report.node_names, time, for_terminal=for_terminal)
 
 
-def _base_report(
-    data: ClusterData,
-    findings: Sequence[Finding],
-    version: str,
-    chosen: Incident | None,
-    *,
-    all_findings: Sequence[Finding],
-    latest: int | None,
-) -> Report:
-    """Return the part of the report that both the written files and the terminal need, with the `latest` incidents."""
-    summary = base_summary(data, findings, version, chosen, all_findings)
-    verdict, failure_groups = summary.verdict, group_failures(data.failed_operations)
-    summary.proofs = proofs_of(data, findings, verdict)
+def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, question: Question) -> Report:
+    """Return the part of the report that both the written files and the terminal need."""
+    state = state_of(data, findings)
+    if fault := finding_on_fault(data, choose(data, findings, state, question).subject):
+        findings = _with_evidence_on(data, findings, [fault])
+    answer = whole_answer(data, choose(data, findings, state, question), findings, state)
+    summary = summary_of(data, shown_findings(data, findings, question), state, answer, version)
+    summary.proofs = proofs_of(data, (*answer.findings, *summary.findings), answer.headline)
+    failure_groups = group_failures(data.failed_operations)
     report = Report(
         **vars(summary),
         sources=tuple(data.sources),
@@ -170,7 +192,6 @@ def _base_report(
         cards=node_cards(data, failure_groups),
         stopped_resources=stopped_resources(data),
         story=(),
-        also_found=(),
         time_to_look_at=None,
         inputs=tuple(data.inputs),
         notes=(*data.notes, *notes_on_limits(data)),
@@ -180,36 +201,22 @@ def _base_report(
         contexts=line_contexts(data, _quoted_lines(summary)),
         excerpt=Excerpt((), (), 0, ()),
     )
-    report.incidents = _entries(data, all_findings, report, chosen, latest=latest)
-    report.also_found, report.time_to_look_at = _also_found(report), time_to_look_at(report)
+    report.time_to_look_at = time_to_look_at(report)
     return report
-
-
-def _also_found(report: Report) -> tuple[Finding, ...]:
-    """Return the pressing findings, except those that are listed as other incidents."""
-    listed = {id(report.findings[entry.finding]) for entry in report.other_incidents if entry.finding is not None}
-    unlisted = (each for each in report.pressing_findings if each.claim.outages or id(each) not in listed)
-    return untold_findings(unlisted, report.verdict, report.told_incident.account if report.told_incident else ())
-
-
-def _linked_findings(report: Report) -> tuple[Finding, ...]:
-    """Return the findings that the page lists below the headline; older failures have a line of their own."""
-    found = report.also_found
-    if report.verdict.finding is None:
-        found = tuple(finding for finding in report.findings_below if finding.severity == "error")
-    older = set(map(id, report.older_failures))
-    return tuple(finding for finding in found if id(finding) not in older)
 
 
 def _story(data: ClusterData, report: Report) -> tuple[StoryStep, ...]:
     from ha_report.content.story_steps import ranked_story, story_of  # noqa: PLC0415 - the default view has none
 
-    return ranked_story(story_of(data, report.incidents), report.told_incident)
+    return ranked_story(story_of(data, report.incidents), report.main_incident)
 
 
 def _quoted_lines(summary: Summary) -> list[Evidence]:
     """Return the lines of all proofs, in the order in which they are shown."""
-    proofs = map(summary.proof, (summary.verdict.evidence, *(finding.evidence for finding in summary.findings)))
+    proofs = map(
+        summary.proof,
+        (summary.headline.evidence, *(each.evidence for each in (*summary.answer.findings, *summary.findings))),
+    )
     return [line for proof in proofs for line in (*proof.first, *proof.rest)]
 
 
@@ -219,5 +226,5 @@ def _rows_and_excerpt(data: ClusterData, report: Report) -> tuple[tuple[EventRow
 
     events = event_table_of(data)
     rows = (*change_rows(changes_of(data)), *quoted_rows(_quoted_lines(report), report.contexts, events))
-    proof = {Source(line.file, line.line) for line in report.proof(report.verdict.evidence).first}
-    return rows, excerpt_of(events.with_rows(rows), eventful_periods(data, report.told), proof)
+    proof = {Source(line.file, line.line) for line in report.proof(report.headline.evidence).first}
+    return rows, excerpt_of(events.with_rows(rows), eventful_periods(data, report.answer.incident), proof)

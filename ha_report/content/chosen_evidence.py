@@ -8,8 +8,6 @@ from collections.abc import Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incidents.account.fault import fault_finding
-from ha_report.incidents.their_findings import findings_by_number, incidents_about
 from ha_report.results.finding import Aspect, Finding, Part, Topic
 from ha_report.results.trouble_evidence import Clue, TroubleEvidence
 from ha_report.troubles.decided import trouble_of_finding
@@ -22,13 +20,11 @@ _TURNS = ("waited", "said", "differs", "unusual", "done")
 _PREFIX_LENGTH = 24  # characters of a message, such as its level, that a quotation may lack and still tell it
 
 
-def with_evidence(data: ClusterData, findings: Sequence[Finding], most: int | None = None) -> list[Finding]:
-    """Add the evidence on its trouble to each finding, or to the `most` that an output shows."""
+def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Finding]:
+    """Add the evidence on its trouble to each finding."""
     completed = list(findings)
-    fault = _fault_behind_first(data, findings) if most else None
     for index, finding in enumerate(findings):
-        is_shown = most is None or index < most or finding is fault
-        if not is_shown or finding.observed:
+        if finding.observed:
             continue
         trouble = shown_trouble(data, finding)
         if trouble and (evidence := evidence_on(data, trouble).clues):
@@ -44,14 +40,6 @@ def shown_trouble(data: ClusterData, finding: Finding) -> Trouble | None:
     is_warning = finding.claim.topic is Topic.MESSAGE and finding.severity != "error"
     is_script = trouble.kind is TroubleKind.OPERATION and trouble.failure is None
     return None if is_warning or is_script else trouble
-
-
-def _fault_behind_first(data: ClusterData, findings: Sequence[Finding]) -> Finding | None:
-    """Return the finding on the fault of the first finding's incident, which is the headline."""
-    incidents = incidents_about(data, findings[0]) if findings else []
-    if not incidents:
-        return None
-    return fault_finding(data, incidents[-1], findings_by_number(data, findings)[incidents[-1].number])
 
 
 def _with_places(finding: Finding, evidence: TroubleEvidence) -> TroubleEvidence:

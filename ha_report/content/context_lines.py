@@ -245,7 +245,7 @@ def _merged_log_context(
 
 def with_routine_marked(data: ClusterData, report: Report) -> dict[Evidence, LineContext]:
     """Mark the cluster's routine messages around the proofs of the headlines.  A line that shows a fact is never routine."""
-    proof = {*report.verdict.evidence, *(line for tab in report.tabs for line in tab.verdict.evidence)}
+    proof = {*report.headline.evidence, *(line for tab in report.tabs for line in tab.answer.headline.evidence)}
     cited = {line[:2] for line in proof}.union(source for fact, _ in report.facts for source in fact.sources)
     contexts = dict(report.contexts)
     for line, context in report.contexts.items():

@@ -11,11 +11,11 @@ from reports.content.report_data import Report
 
 def attachment_request(report: Report) -> str | None:
     """Return a sentence on which files would reveal the cause of an error; None if the cause is known."""
-    verdict, finding = report.verdict, report.verdict.finding
-    if finding is None or verdict.severity != "error":
+    headline, finding = report.headline, report.headline.finding
+    if finding is None or headline.severity != "error":
         return None
-    has_open_question = any(part.aspect is Aspect.OPEN for part in finding.parts) and verdict.confidence != "certain"
-    if verdict.confidence not in (None, "possible") and not has_open_question:
+    has_open_question = any(part.aspect is Aspect.OPEN for part in finding.parts) and headline.confidence != "certain"
+    if headline.confidence not in (None, "possible") and not has_open_question:
         return None
     node = finding.node or Phrase("each node")
     if finding.claim.topic is Topic.LOST_NODE and finding.node:
@@ -62,7 +62,7 @@ def _has_log(report: Report, finding: Finding) -> bool:
 
 def time_to_look_at(report: Report) -> datetime | None:
     """Return the time of the leading finding, if its cause is open to doubt and a log covers it."""
-    finding = report.verdict.finding
+    finding = report.headline.finding
     if finding is None or finding.is_cause_settled:
         return None
     if finding.observed:

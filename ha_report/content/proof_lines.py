@@ -11,7 +11,8 @@ from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Symptom
 from ha_report.results.finding import Aspect, Finding, Topic
 from ha_report.wording.phrases import join_escaped_lines
-from reports.summary.summary_data import FIRST_LINES, Proof, Verdict
+from reports.summary.answer_data import Headline
+from reports.summary.summary_data import FIRST_LINES, Proof
 from reports.text.formatting import message_text
 
 MIN_FRAGMENT_LENGTH = 8  # characters of a part of a message that is marked by itself
@@ -30,9 +31,9 @@ _BLOCKING_SETTING = lazy_compile(
 )
 
 
-def proofs_of(data: ClusterData, findings: Sequence[Finding], verdict: Verdict) -> dict[tuple[Evidence, ...], Proof]:
-    """Return the proof of each finding and of the verdict, keyed by its evidence."""
-    evidence = [verdict.evidence, *(finding.evidence for finding in findings)]
+def proofs_of(data: ClusterData, findings: Sequence[Finding], headline: Headline) -> dict[tuple[Evidence, ...], Proof]:
+    """Return the proof of each finding and of the headline, keyed by its evidence."""
+    evidence = [headline.evidence, *(finding.evidence for finding in findings)]
     events = events_at(data, {Source(line.file, line.line) for lines in evidence for line in lines})
     failures = data.failed_operations
     reasons = {source: failed.exit_reason for failed in failures if failed.exit_reason for source in failed.sources}
@@ -41,7 +42,7 @@ def proofs_of(data: ClusterData, findings: Sequence[Finding], verdict: Verdict) 
     if ids:
         symptoms_by_id = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids}
     proofs = {
-        verdict.evidence: _build_proof(verdict.evidence, _exit_reason_candidates(verdict.evidence, reasons), events)
+        headline.evidence: _build_proof(headline.evidence, _exit_reason_candidates(headline.evidence, reasons), events)
     }
     for finding in reversed(findings):
         symptom = symptoms_by_id.get(finding.symptom) if finding.symptom else None

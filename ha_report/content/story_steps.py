@@ -5,11 +5,12 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.model import Fact, FactKind
+from ha_report.incidents.account.model import main_links
 from ha_report.incidents.story.build_story import fact_steps
 from ha_report.incidents.story.changes import with_change_steps
 from ha_report.times import utc
 from reports.content.report_data import StoryStep
-from reports.incident_list.account_rows import MAX_LINKS, main_links
+from reports.incident_list.account_rows import MAX_LINKS
 from reports.incident_list.model import IncidentEntry
 
 _FENCING_STEPS = ("fenced", "fenced-alive", "not-fenced", "not-fenced-often", "fencing-confirmed")

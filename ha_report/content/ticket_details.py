@@ -27,7 +27,7 @@ _AUTOMATIC_PROPERTIES = (
 
 def ticket_details(data: ClusterData, report: Report, until_us: int | None = None) -> TicketDetails:
     """Return the details on the incident that a report tells.  Changes after `until_us` count only if its account has them."""
-    facts = held_facts(report.told_incident) if report.told_incident else set()
+    facts = held_facts(report.main_incident) if report.main_incident else set()
     own = {change for change, fact in change_facts(data).items() if fact.id in facts}
     changes = [change for change in report.changes if until_us is None or change.time_us <= until_us or change in own]
     agents = _agents_by_resource(report)
@@ -55,14 +55,16 @@ def _failed_resources(data: ClusterData, report: Report, told_facts: set[str]) -
     """
     for finding in report.findings:
         incidents = incidents_about(data, finding)
-        is_told = report.told is None or any(each.number == report.told for each in incidents)
+        is_told = report.answer.incident is None or any(each.number == report.answer.incident for each in incidents)
         lasts = finding.claim.over_us is None and (not incidents or incidents[-1].lasts)
         if finding.severity == "error" and (is_told or lasts):
             yield finding.resource
     for fact in facts_of(data, FactKind.DEVICE_TRIED):
-        if fact.how == "failed" and (report.told is None or not told_facts.isdisjoint((fact.id, fact.follows))):
+        if fact.how == "failed" and (
+            report.answer.incident is None or not told_facts.isdisjoint((fact.id, fact.follows))
+        ):
             yield fact.detail
-    if told := report.told_incident:
+    if told := report.main_incident:
         facts = (fact_with_id(data, fact_id) for fact_id in told.facts)
         yield from (fact.resource for fact in facts if fact.kind is FactKind.FAILED)
     else:
@@ -74,7 +76,7 @@ def _listed_changes(report: Report, changes: Sequence[Change], own: set[Change])
 
     Where there are too many, the incident's `own` are kept.
     """
-    finding = report.verdict.finding
+    finding = report.headline.finding
     failed_by_us = microseconds(finding.time) + SECOND if finding and finding.time else None
 
     def position(change: Change) -> tuple[bool, int]:
@@ -86,7 +88,7 @@ def _listed_changes(report: Report, changes: Sequence[Change], own: set[Change])
 
 def _relevant_settings(report: Report) -> tuple[ConfigurationRow, ...]:
     """Return the settings of the affected resources, their parents and constraints, the cluster, and their siblings."""
-    finding = report.verdict.finding
+    finding = report.headline.finding
     names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name} if finding else set()
     if not finding:
         names |= {group.first.resource for group in report.failure_groups[:1]}

@@ -1,4 +1,4 @@
-"""Runs all rules on the cluster data, links their claims in a graph, drops the redundant ones and ranks the rest.
+"""Runs all rules on the cluster data, drops the redundant claims, and links and ranks the rest.
 
 A claim is a rule's finding before this selection. It is identified by its number, the index in the list of all claims.
 """
@@ -12,8 +12,8 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
+from ha_report.diagnosis.claims.finishing import finish_findings, with_cures, with_repeats
 from ha_report.diagnosis.claims.graph import Edge
-from ha_report.diagnosis.claims.link_wording import finish_findings, with_cures, with_repeats
 from ha_report.diagnosis.claims.ranking import Rank, ranks_of
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
@@ -21,6 +21,7 @@ from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restor
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.diagnosis.rule_loading import all_rules, rules_for
 from ha_report.history.last_state import has_outage
+from ha_report.incidents.account.causes import with_causes
 from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import is_asked_for
 from ha_report.results.finding import Finding, Topic
@@ -117,13 +118,9 @@ class _ClaimGraph:
         self._kept = {number: as_notice_if_harmless(self._data, finding) for number, finding in self._kept.items()}
 
     def link_causes(self) -> None:
-        """Link each claim to the one that caused it.  The cause gains its outages, and it gains the cause's depth."""
-        causes = list(graph.cause_edges(self._data, self._kept))
-        self._edges += causes
-        self._kept |= graph.with_outages_of_effects(self._kept, causes)
+        """Link each claim to its cause.  That settles the fault of each account, whatever the ranks will be."""
+        self._kept = with_causes(self._data, self._kept)
         self._all = [self._kept.get(number, finding) for number, finding in enumerate(self._all)]
-        for source, _, target in causes:
-            self._kept[target] = graph.inherit_depth(self._all[source], self._all[target])
 
     def ranked_and_worded(self) -> Diagnosis:
         """Rank the kept claims, and give each its links, its impact and its final steps."""
@@ -135,7 +132,7 @@ class _ClaimGraph:
 
     def _add(self, drafts: Iterable[Finding]) -> None:
         for draft in list(drafts):
-            claim = _with_outcome(self._data, draft)
+            claim = _with_outcome(self._data, draft._replace(claim=draft.claim._replace(number=len(self._all))))
             self._kept[len(self._all)] = claim
             self._all.append(claim)
 

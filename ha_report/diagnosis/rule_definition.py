@@ -25,13 +25,16 @@ class Rule(NamedTuple):
     last_resort: bool = False  # is dropped if any other rule explains the same failure
     until_node_returns: bool = False  # is about a node that is down, so it is over when the node is back
     follows_fencing: bool = False  # is about the aftermath of a fencing, so a linked cause explains only that fencing
+    about_replicas: bool = False  # is about the copies of replicated data
     after_others: bool = False  # looks at what no other rule explains
 
     def __call__(self, data: ClusterData, findings: Sequence[Finding] = ()) -> Iterator[Finding]:
         """Yield the findings of the rule; `findings` are those of the other rules."""
         found = self.find(data, findings) if self.after_others or self.last_resort else self.find(data)
         for finding in found:
-            claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
+            claim = finding.claim._replace(
+                topic=self.topic, depth=max(finding.claim.depth, self.depth), is_about_replicas=self.about_replicas
+            )
             # By default, a repair is verified by checking the cluster's status.
             is_repair = finding.remedy and self.depth is not Depth.ADVICE and not self.after_others
             verify = finding.verify

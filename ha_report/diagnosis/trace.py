@@ -7,12 +7,12 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.diagnosis.claims.ranking import SEVERITIES, Rank
+from ha_report.diagnosis.claims.ranking import Rank
 from ha_report.diagnosis.engine import Diagnosis
 from ha_report.diagnosis.rule_definition import with_shown_confidence
 from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.knowledge.confidence import CONFIDENCES
-from ha_report.results.finding import Finding
+from ha_report.results.finding import SEVERITIES, Finding
 from ha_report.times import utc
 
 
@@ -22,6 +22,10 @@ def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding])
     for source, relation, target in diagnosis.edges:
         for number in (source, target):
             edges[number].append(f"#{source + 1} {relation.value} #{target + 1}")
+    for effect in diagnosis.ranks:
+        if (cause := claims[effect].claim.caused_by) is not None:
+            for number in (cause, effect):
+                edges[number].append(f"#{cause + 1} causes #{effect + 1}")
     explanations = dict(_rank_explanations(diagnosis.ranks))
     for number in (*explanations, *(number for number in range(len(claims)) if number not in explanations)):
         finding = with_shown_confidence(claims[number])

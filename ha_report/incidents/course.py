@@ -93,6 +93,7 @@ def _course_of_outage(
         since_trigger_us=since_trigger_us,
         longest=longest.kind,
         reasons=(*_earlier_wait(data, outage, phases), *chain.from_iterable(reasons.values())),
+        longest_reasons=reasons.get(longest.kind, ()),
         obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
         stranded=at(next((each.longest.begin_us for each in phases if each.kind is PhaseKind.NOWHERE_TO_RUN), None)),
         ended_by=_ending(data, incident, outage, phases) if outage.end else None,

@@ -30,6 +30,7 @@ class RecoveryCourse(NamedTuple):
     since_trigger_us: int | None = None  # until it was noticed, if the trigger came after the last good check
     longest: PhaseKind | None = None
     reasons: tuple[Statement, ...] = ()  # what set the longest phase, and why the service had nowhere to run
+    longest_reasons: tuple[Statement, ...] = ()  # those of `reasons` that explain the longest phase
     obstacles: tuple[Statement, ...] = ()  # those of `reasons` that say why it had nowhere to run
     stranded: Bounds = Bounds()  # when its longest time with nowhere to run began
     race: tuple[Statement, ...] = ()

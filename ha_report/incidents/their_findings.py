@@ -30,7 +30,7 @@ def is_asked_for(whole: ClusterData, finding: Finding) -> bool:
 
 
 def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[int | None, list[Finding]]:
-    """Return the findings of each incident in their order; under None, those that are about no incident."""
+    """Return the findings of each incident in their order, and their causes; under None, those of no incident."""
     by_number: dict[int | None, list[Finding]] = {}
     for finding in findings:
         numbers = [incident.number for incident in incidents_about(data, finding)]
@@ -38,16 +38,17 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
         for number in numbers[:-1]:
             by_number.setdefault(number, []).append(own.get(number, finding))
         by_number.setdefault(numbers[-1] if numbers else None, []).append(finding)
+    by_claim = {finding.claim.number: finding for finding in findings}
+    for number, own_findings in by_number.items():
+        if number is not None:
+            causes = (each.claim.caused_by for each in own_findings if each.claim.caused_by is not None)
+            outside = dict.fromkeys(causes).keys() - {each.claim.number for each in own_findings}
+            own_findings += [by_claim[cause] for cause in sorted(outside) if cause in by_claim]
     return by_number
 
 
 def findings_in(data: ClusterData, findings: Sequence[Finding], incident: Incident) -> list[Finding]:
     """Return the findings of one incident, followed by the risks and the gaps in the data."""
-    chosen = findings_by_number(data, findings).get(incident.number, [])
-    chosen += [each for each in findings if each.claim.is_about_future or each.claim.topic is Topic.MISSING_DATA]
-    positions = {id(finding): position for position, finding in enumerate(chosen)}
-    for position, finding in enumerate(chosen):
-        if finding.claim.caused_by is not None:
-            cause = positions.get(id(findings[finding.claim.caused_by]))
-            chosen[position] = finding._replace(claim=finding.claim._replace(caused_by=cause))
-    return chosen
+    own = findings_by_number(data, findings).get(incident.number, [])
+    general = (each for each in findings if each.claim.is_about_future or each.claim.topic is Topic.MISSING_DATA)
+    return [*own, *(each for each in general if each not in own)]

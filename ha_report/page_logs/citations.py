@@ -18,13 +18,13 @@ def cited_places(report: Report, logs: Collection[str]) -> list[Source]:
     The clues of the other findings count only if they are in `logs`, so that they bring no whole files along.
     """
     places: list[Source] = []
-    for verdict in (report.verdict, *(tab.verdict for tab in report.tabs)):
-        for labelled in parts_beside_proof(verdict, report):
+    for headline in (report.headline, *(tab.answer.headline for tab in report.tabs)):
+        for labelled in parts_beside_proof(headline, report):
             places += (Source(line.file, line.line) for part in labelled.parts for line in part.proof[:1])
-        places += (Source(line.file, line.line) for line in verdict.evidence)
+        places += (Source(line.file, line.line) for line in headline.evidence)
     places += (row.source for row in report.quoted_rows)
     places += (step.source for step in report.story if step.source)
-    for entry in filter(None, (report.told_incident, *(tab.entry for tab in report.tabs))):
+    for entry in filter(None, (report.main_incident, *(tab.entry for tab in report.tabs))):
         places += (source for link in entry.account for source in link.statement.sources[:1] if source.file in logs)
     for finding in report.findings_below:
         if finding.observed:

@@ -8,6 +8,7 @@ from ha_report.cluster.model.core import Evidence, Source
 from ha_report.results.trouble_evidence import TroubleEvidence
 from ha_report.translation import Phrase
 
+SEVERITIES = ("error", "warning", "notice")
 WHAT_LED_TO_IT = Phrase("what led to that is not known")  # the most general open question
 
 
@@ -87,11 +88,13 @@ class Claim(NamedTuple):
     facts: tuple[str, ...] = ()  # ids of the facts that it explains; its title states the first
     still_reported_by: str | None = None  # the daemon that repeats the error until the files end
     lacks_redundancy: bool = False  # a vote, a spare node or a replica is missing at the end of the files
+    is_about_replicas: bool = False  # the copies of replicated data are not as they should be
     awaits_fencing: bool = False  # a daemon hangs until a peer is fenced, so it follows that peer's loss
     is_live_warning: bool = False  # a running service still repeats an error at the end of the files
     blocks: tuple[str, ...] = ()  # the resources whose chain of reasons leads to this error of a daemon
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
-    caused_by: int | None = None  # the index of the finding that it names as its cause
+    number: int | None = None  # among all claims of the diagnosis
+    caused_by: int | None = None  # the number of the claim that caused it
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
     basis: Basis | None = None  # None if no cause was decided
     repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
@@ -179,6 +182,11 @@ class Finding(NamedTuple):
     outcome: str | None = None  # how things stand at the end of the files, shown beside the title: "over by 10:20:04"
     open_question: str | None = None  # if the title gives part of the cause: "why the process crashed is not known"
     restores_only_nodes: bool = False  # `restore` starts a node, and no affected service is down
+
+    @property
+    def is_cause_certain(self) -> bool:
+        """Whether it names a cause, and the files prove it."""
+        return self.basis.names_cause and self.confidence == "certain"
 
     @property
     def is_cause_settled(self) -> bool:

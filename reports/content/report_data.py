@@ -30,7 +30,8 @@ from reports.content.metric_charts import NodeCharts
 from reports.content.node_cards import NodeCard
 from reports.content.replication_data import CopyPeriod, GapEntry
 from reports.incident_list.model import IncidentEntry
-from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
+from reports.summary.answer_data import Answer
+from reports.summary.summary_data import FailureGroup, Summary
 
 PARENT_KINDS = ("group", "clone", "master", "bundle")  # of the rows of the configuration that list members
 
@@ -217,13 +218,10 @@ class IncidentTab(NamedTuple):
     """What the page shows of an incident besides the one that the report tells."""
 
     entry: IncidentEntry
-    verdict: Verdict
+    answer: Answer
     findings: tuple[Finding, ...]
-    state_lines: tuple[StateLine, ...]
     postmortem: Postmortem
     story: tuple[StoryStep, ...]
-    linked_findings: tuple[Finding, ...]  # listed below its headline
-    also_found: tuple[Finding, ...] = ()
     ticket: TicketDetails = TicketDetails()
 
 
@@ -240,7 +238,6 @@ class Report(Summary):
     cards: tuple[NodeCard, ...]
     stopped_resources: tuple[ResourceState, ...]  # that ran on no node at the snapshot
     story: tuple[StoryStep, ...]  # empty for the default view of a terminal
-    also_found: tuple[Finding, ...]  # the pressing findings that nothing else on the first screen tells
     time_to_look_at: datetime | None  # in the logs, if the cause is open to doubt
     inputs: tuple[InputFile, ...]
     notes: tuple[str, ...]
@@ -268,18 +265,14 @@ class Report(Summary):
     tabs: tuple[IncidentTab, ...] = ()
     # What the page selects with each tab, by the number of its incident.
     tab_periods: Mapping[int | None, tuple[datetime | None, datetime | None]] = field(default_factory=dict)
-    linked_findings: tuple[Finding, ...] = ()  # that the page lists below the headline
     ticket: TicketDetails = TicketDetails()  # noqa: RUF009 - a tuple
 
     def on_tab(self, tab: IncidentTab) -> "Report":
         """Return the report with the contents of a tab, and without the parts that cover the whole period."""
         return replace(
             self,
-            verdict=tab.verdict,
+            answer=tab.answer,
             findings=tab.findings,
-            also_found=tab.also_found,
-            state_lines=tab.state_lines,
-            told=tab.entry.number,
             incidents=(tab.entry,),
             story=tab.story,
             ticket=tab.ticket,
@@ -290,21 +283,21 @@ class Report(Summary):
         )
 
     @property
-    def told_incident(self) -> IncidentEntry | None:
-        """The incident that the verdict is about."""
-        return next((entry for entry in self.incidents if entry.number == self.told), None)
+    def main_incident(self) -> IncidentEntry | None:
+        """The incident that the answer is about."""
+        return next((entry for entry in self.incidents if entry.number == self.answer.incident), None)
 
     @cached_property
     def other_incidents(self) -> tuple[IncidentEntry, ...]:
         """The other incidents that are over, if there are several.  The state and the findings tell those that last."""
-        others = (entry for entry in self.incidents if entry.number != self.told and entry.end_us)
+        others = (entry for entry in self.incidents if entry.number != self.answer.incident and entry.end_us)
         return tuple(others) if self.incident_count > 1 else ()
 
     @property
     def headlines(self) -> tuple[Finding, ...]:
         """The findings that are the headline of the report, or of one of its incidents."""
-        verdicts = self.verdict, *(tab.verdict for tab in self.tabs)
-        return tuple(verdict.finding for verdict in verdicts if verdict.finding is not None)
+        headlines = self.headline, *(tab.answer.headline for tab in self.tabs)
+        return tuple(headline.finding for headline in headlines if headline.finding is not None)
 
     @property
     def findings_below(self) -> tuple[Finding, ...]:

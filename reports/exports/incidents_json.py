@@ -45,6 +45,7 @@ def _link_entry(link: AccountLink) -> dict[str, Any]:
         "node": link.node,
         "cause": str(link.title) if link.title else None,
         "holds": link.holds,
+        "tie": link.tie.value,
         **_statement_entry(link.statement),
     }
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from ha_report.history.service_state_model import ServiceState
 from ha_report.times import SECOND
 from reports.findings.labelled_parts import short_title
+from reports.summary.answer_data import Answer
 from reports.summary.summary_data import CERTAIN_TROUBLES, Summary, is_state_unknown
 from reports.text.control_characters import one_line
 
@@ -18,6 +19,7 @@ LONGEST_STATUS_TEXT = 100  # characters of the first line, without its performan
 MAX_LONG_OUTPUT = (
     800  # characters of the long output, so that all fits into the 1,024 that old versions of NRPE pass on
 )
+_ALERT_KINDS = ("bad", "doubtful", "good")  # of the state lines
 STATUS_HELP = "0 OK, 1 warning, 2 critical, 3 unknown."
 STATE_HELP = f"The state of the cluster: {STATUS_HELP}"
 AUDIT_STATUS_HELP = f"Whether the next failover will work: {STATUS_HELP}"
@@ -77,12 +79,19 @@ def _truncate(text: str, most: int) -> str:
 def nagios(summary: Summary) -> str:
     """Return what is down, then why, then the counts and the time."""
     summary = summary.in_local_time
-    state, status, finding = summary.state, status_of(summary.state), summary.verdict.finding
-    is_current = status in (PluginStatus.WARNING, PluginStatus.CRITICAL) and finding and finding.claim.over_us is None
-    alerts = [part.full_text for part in summary.state_lines if part.kind not in ("plain", "source")]
-    rest = [part.full_text for part in summary.state_lines if part.kind in ("plain", "source")]
-    why = short_title(summary.verdict.sentence) if is_current else ""
-    return plugin_line(status, [*alerts, why, *rest], _counts(state))
+    state, status = summary.state, status_of(summary.state)
+    alerts = [part.full_text for part in summary.state_lines if part.kind in _ALERT_KINDS]
+    rest = [part.full_text for part in summary.state_lines if part.kind not in _ALERT_KINDS]
+    why = _current_causes(summary.answer) if status in (PluginStatus.WARNING, PluginStatus.CRITICAL) else []
+    return plugin_line(status, [*alerts, *why, *rest], _counts(state))
+
+
+def _current_causes(answer: Answer) -> list[str]:
+    """Return the headline and the first trouble after it, unless all of the incident is over."""
+    fault, sequels = answer.headline.finding, [sequel.finding.title for sequel in answer.sequels[:1]]
+    if not sequels and (fault is None or fault.claim.over_us is not None):
+        return [short_title(finding.title) for finding in answer.other_troubles[:1]]
+    return [short_title(title) for title in (answer.headline.sentence, *sequels)]
 
 
 def _counts(state: ServiceState) -> dict[str, int]:
@@ -109,7 +118,7 @@ def unknown_status_metrics(command: str | None) -> str:
 
 
 def _gauges(summary: Summary) -> Iterator[Gauge]:
-    state, finding = summary.state, summary.verdict.finding
+    state, finding = summary.state, summary.answer.leading_finding
     yield Gauge("status", STATE_HELP, [({}, status_of(state).value)])
     if state.time_us is not None:
         yield Gauge("state_timestamp_seconds", "When the files end.", [({}, state.time_us // SECOND)])
@@ -130,7 +139,7 @@ def _gauges(summary: Summary) -> Iterator[Gauge]:
     yield Gauge("findings", "The number of findings, with those that are over.", by_severity)
     if finding:
         labels = {name: getattr(finding, name) for name in ("rule", "symptom", "resource", "node")}
-        labels["confidence"] = summary.verdict.confidence
+        labels["confidence"] = None if finding.claim.lacks_cause else finding.confidence
         yield Gauge("cause_info", "The leading finding.", [(labels, 1)])
 
 

@@ -118,7 +118,7 @@ def document_without_events(report: Report) -> dict[str, Any]:
         "differences": [difference_entry(difference) for difference in report.differences],
         "facts": [fact_entry(*worded) for worded in report.facts],
         "state_lines": [{"text": part.full_text, "facts": list(part.facts)} for part in report.state_lines],
-        "incident": report.told,
+        "incident": report.answer.incident,
         "incidents": [incident_entry(entry) for entry in report.incidents],
     }
     if report.copies:

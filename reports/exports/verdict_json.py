@@ -8,28 +8,26 @@ from reports.exports.json_values import iso_or_none
 from reports.exports.nagios_and_prometheus import status_of
 from reports.exports.report_json import state_entry
 from reports.findings.labelled_parts import short_title
-from reports.findings.remedy_steps import RemedyStep, first_steps, numbered_steps
+from reports.findings.remedy_steps import RemedyStep, first_steps, numbered
 from reports.markdown.escaping import shortened
 from reports.summary.summary_data import Summary
 
 SCHEMA = "ha-report-verdict/1"
 MAX_TEXT_LENGTH = 1_000  # characters of an explanation, and of a line of proof
-MAX_ITEMS = 3  # other findings, and steps; the first step of each kind is always included
+MAX_ITEMS = 3  # other findings, and steps; those that restore the service are all included
 
 
 def render(summary: Summary) -> str:
     """Return the document, which is always in English."""
     summary = summary.in_local_time
-    verdict = summary.verdict
-    remedy_finding = verdict.finding or verdict.reminder
-    steps = []
-    if remedy_finding:
-        steps = [step for step in numbered_steps(remedy_finding, summary.node_names) if step.kind != "verify"]
-    first = first_steps(steps)
+    answer, leading = summary.answer, summary.answer.leading_finding
+    steps = [step for step in numbered(answer.plan, summary.node_names) if step.kind != "verify"]
+    first = [step for step in steps if step.kind != "fix" or step in first_steps(steps)]
     shown = sorted(
         [*first, *(step for step in steps if step not in first)][: max(len(first), MAX_ITEMS)], key=steps.index
     )
-    other_errors = [finding for finding in summary.other_findings if finding.severity == "error"]
+    others = {id(finding): finding for finding in (*answer.findings, *summary.findings) if finding is not leading}
+    other_errors = [finding for finding in others.values() if finding.severity == "error"]
     document = {
         "schema": SCHEMA,
         "version": summary.version,
@@ -37,9 +35,11 @@ def render(summary: Summary) -> str:
         "status": status_of(summary.state).name.lower(),
         "summary": "; ".join(part.full_text for part in summary.state_lines),
         "summary_facts": list(dict.fromkeys(fact for part in summary.state_lines for fact in part.facts)),
-        "headline": short_title(verdict.sentence),
+        "headline": short_title(answer.headline.sentence),
+        "incident": answer.incident,
+        "data_warnings": list(answer.data_warnings),
         "state": state_entry(summary.state),
-        "cause": _cause_entry(verdict.finding, summary) if verdict.finding else None,
+        "cause": _cause_entry(leading, summary) if leading else None,
         "steps": [*map(_step_entry, shown)],
         "more_steps": len(steps) - len(shown),
         "other_errors": [short_title(finding.title) for finding in other_errors[:MAX_ITEMS]],
@@ -54,7 +54,7 @@ def _cause_entry(finding: Finding, summary: Summary) -> dict[str, Any]:
         "rule": finding.rule,
         "symptom": finding.symptom,
         "severity": finding.severity,
-        "confidence": summary.verdict.confidence,
+        "confidence": None if finding.claim.lacks_cause else finding.confidence,
         "resource": finding.resource,
         "node": finding.node,
         "time": iso_or_none(finding.time),
@@ -70,4 +70,11 @@ def _step_entry(step: RemedyStep) -> dict[str, Any]:
         {"command": command.paste_safe_text, "effect": command.effect, "where": command.machine, "shell": command.shell}
         for command in step.commands
     ]
-    return {"number": step.number, "kind": step.kind, "text": step.sentence, "commands": commands}
+    protects = step.kind == "protect"
+    return {
+        "number": step.number,
+        "kind": "restore" if protects else step.kind,  # the schema's list of kinds is closed
+        "protects_data": protects,
+        "text": step.sentence,
+        "commands": commands,
+    }

@@ -13,7 +13,8 @@ from ha_report.times import TimeWord, microseconds
 from ha_report.translation import Phrase, with_words
 from ha_report.wording.elision import elide_middle
 from reports.findings.labelled_parts import LABELS, LabelledParts, parts_not_in_proof
-from reports.summary.summary_data import Summary, Verdict
+from reports.summary.answer_data import Headline
+from reports.summary.summary_data import Summary
 
 MOST_CLUES = 12
 _LONGEST_MESSAGE, _LONGEST_VALUE = 320, 160  # characters
@@ -58,10 +59,10 @@ def with_clues(
     return [LabelledParts(aspect, label, tuple(entry.part for entry in run)) for (aspect, label), run in runs]
 
 
-def parts_beside_proof(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
+def parts_beside_proof(subject: Finding | Headline, summary: Summary) -> list[LabelledParts]:
     """Return the explanation and the clues for a page, which also shows the deciding line."""
     deciding = summary.proof(subject.evidence).deciding
-    finding = subject.finding if isinstance(subject, Verdict) else subject
+    finding = subject.finding if isinstance(subject, Headline) else subject
     return with_clues(parts_not_in_proof(subject, summary), finding, shown=deciding)
 
 

@@ -10,7 +10,8 @@ from ha_report.incidents.account.model import AccountLink
 from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase, with_words, words_in
 from ha_report.wording.elision import elide_around_error
-from reports.summary.summary_data import Summary, Verdict
+from reports.summary.answer_data import Headline
+from reports.summary.summary_data import Summary
 
 LONGEST_TITLE = 140  # characters: two lines of a terminal, or of the page on a laptop
 SHORTEST_QUOTATION = 50  # characters that a title keeps of a message
@@ -40,10 +41,10 @@ class LabelledParts(NamedTuple):
         return Phrase.joined(part.words or part.sentence for part in self.parts)
 
 
-def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
-    """Return the explanation of a finding or a verdict by label; without parts, all of it is the cause."""
-    finding = subject.finding if isinstance(subject, Verdict) else subject
-    if isinstance(subject, Verdict) and subject.is_healthy and finding is None and subject.cause:
+def labelled_parts(subject: Finding | Headline) -> list[LabelledParts]:
+    """Return the explanation of a finding or a headline by label; without parts, all of it is the cause."""
+    finding = subject.finding if isinstance(subject, Headline) else subject
+    if isinstance(subject, Headline) and subject.is_healthy and finding is None and subject.cause:
         return [LabelledParts(Aspect.CAUSE, Phrase("Details"), (Part(Aspect.CAUSE, subject.cause),))]
     if finding and finding.parts:
         parts = finding.parts
@@ -55,7 +56,7 @@ def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
     return [LabelledParts(aspect, label, tuple(run)) for (aspect, label), run in runs]
 
 
-def parts_not_in_state_lines(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
+def parts_not_in_state_lines(subject: Finding | Headline, summary: Summary) -> list[LabelledParts]:
     """Return the explanation without the impact that the state lines already report."""
 
     def is_reported(part: Part) -> bool:
@@ -77,7 +78,7 @@ def parts_not_in_account(groups: list[LabelledParts], links: Sequence[AccountLin
     return _without_parts(groups, is_told)
 
 
-def parts_not_in_proof(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
+def parts_not_in_proof(subject: Finding | Headline, summary: Summary) -> list[LabelledParts]:
     """Return the explanation without what the state lines and the deciding line already show."""
     shown = "".join(line.text for line in summary.proof(subject.evidence).deciding)
     return _without_parts(

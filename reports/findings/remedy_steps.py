@@ -1,10 +1,11 @@
-"""The remedy of a finding as numbered steps: a sentence with its commands, each with its machine and its effect."""
+"""Steps as all outputs lay them out: a sentence with its commands, each with its machine and its effect."""
 
 import re
 from collections.abc import Collection, Iterable, Sequence
 from itertools import groupby, pairwise
 from typing import NamedTuple, Protocol, cast
 
+from reports.findings.planned_steps import CLEANUP_COMMAND, PlannedStep, planned_steps, steps_in
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.results.finding import Finding, Topic
 from ha_report.translation import Phrase
@@ -18,23 +19,15 @@ EFFECTS = {
     "powers off": Phrase("powers a node off"),
 }
 HEADINGS = {
+    "protect": Phrase("First, protect the data"),
     "restore": Phrase("To restore the service"),
     "fix": Phrase("To fix the cause"),
     "verify": Phrase("Verify"),
 }
-THEN_RESTORE_HEADING = Phrase("Then, to restore the service")
-REJOIN_HEADING, THEN_REJOIN_HEADING = Phrase("To rejoin the cluster"), Phrase("Then, to rejoin the cluster")
+REJOIN_HEADING = Phrase("To rejoin the cluster")
 FURTHER_STEPS_HEADING = Phrase("Further steps")
 SHELLS = ("crm", "pcs")
 MILD_EFFECTS = ("reads", "side effects", "changes")  # a command with any other effect is preceded by a warning
-STATUS_COMMAND = "$ crm_mon -1"
-# The default sentence for a verification command, by the command's prefix.
-EXPECTED_RESULTS = {
-    "crm_verify ": Phrase("The configuration must be valid, so this must report no errors:"),
-    "corosync-quorumtool ": Phrase("The cluster must be quorate, with all nodes as members:"),
-    "cl_status nodestatus ": Phrase("Each node must be active:"),
-    "stonith_admin --list-registered": Phrase("Each fence device must be listed:"),
-}
 # Words that commands have in place of a value that the files do not show.
 PLACEHOLDERS = frozenset({
     "ADDRESS", "CIDR_NETMASK", "CLONE", "COMMAND", "DAEMON", "DBTYPE", "DEVICE", "DEVICES", "DIRECTORY", "DISK", "DOMAIN",
@@ -47,7 +40,6 @@ UPPER_CASE_ARGUMENT = lazy_compile(
     r"""'[^']*'|"[^"]*"|(?:(?<=[ =,@])|(?<=ADDRESS/)|(?<=NETWORK/)|(?<=IP/)|(?<=:))(?!SID SYSTEM_ID)([A-Z_]+)(?![\w=.-])"""
 )
 CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes
-CLEANUP_COMMAND = lazy_compile(r"\b(?:cleanup|refresh|crm_failcount)\b")
 NAME = lazy_compile(r"[\w.-]+")
 NETWORK_CLIENTS = (
     "curl",
@@ -140,99 +132,33 @@ def remedy_steps(
     `nodes` are the names of the cluster's nodes.  Commands run in `default_node` unless they or their sentence name another.
     The name of a node or of the `resource` is never taken for a placeholder.
     """
-    groups: list[tuple[str, list[str]]] = []
-    for text in texts:
-        if not text.startswith("$ "):
-            groups.append((text, []))
-        elif groups:
-            groups[-1][1].append(text)
-        else:
-            groups.append((Phrase("Run this command:"), [text]))
-    return [
-        RemedyStep(sentence, _step_commands(sentence, lines, nodes, default_node, resource))
-        for sentence, lines in groups
-    ]
+    return numbered(steps_in(texts, default_node, resource), nodes)
 
 
-def _verification_lines(finding: Finding) -> list[str]:
-    """Return the cluster's status and the first other check, each after the sentence on what it must show."""
-    sentences: list[str] = []
-    commands: list[str] = []
-    status_commands: list[str] = []
-    is_past_first_check = False
-    for before, text in pairwise(("$ ", *finding.verify)):
-        if text.startswith(STATUS_COMMAND) and before.startswith("$ "):
-            status_commands = [text]
-        elif commands and not text.startswith("$ "):
-            is_past_first_check = True
-        elif not is_past_first_check:
-            if text.startswith("$ "):
-                commands.append(text)
-            else:
-                sentences.append(text)
-    if commands and not sentences:
-        expected = (EXPECTED_RESULTS[start] for start in EXPECTED_RESULTS if commands[0].startswith(f"$ {start}"))
-        sentences.append(next(expected, Phrase("Check that the fault is gone:")))
-    if not status_commands:
-        return [Phrase.joined(sentences), *commands] if sentences else []
-    expected_status = _expected_status_sentence(finding)
-    if commands:
-        return [expected_status, *status_commands, Phrase.joined(sentences), *commands]
-    return [Phrase.joined([expected_status, *sentences]), *status_commands]
 
 
-def _expected_status_sentence(finding: Finding) -> str:
-    """Return what crm_mon must show after the steps of a remedy; only a clean-up removes failed actions from it."""
-    commands = [text for text in finding.remedy if text.startswith("$ ")]
-    has_cleanup = any(CLEANUP_COMMAND.search(command) for command in commands)
-    if finding.resource and finding.severity == "error":
-        if has_cleanup:
-            return Phrase("Check that {resource} is running and no failed action is listed.", resource=finding.resource)
-        return Phrase("Check that {resource} is running.", resource=finding.resource)
-    return Phrase("Check that all nodes are online and all resources are running.")
 
 
-def remedy_and_verification_steps(
-    finding: Finding, nodes: Collection[str]
-) -> tuple[list[RemedyStep], list[RemedyStep]]:
-    """Return the steps of a finding's remedy and of its verification; a repeated command keeps its machine."""
-    # The node of a fencing finding may be the target, so commands cannot be assumed to run there.
-    default_node = None if finding.claim.topic == Topic.FENCING else finding.node
-    remedy = remedy_steps(finding.remedy, nodes, default_node, finding.resource)
-    machines = {command.text: command.machine for step in remedy for command in step.commands}
-    return remedy, [
-        step._replace(
-            commands=tuple(
-                command._replace(machine=command.machine or machines.get(command.text)) for command in step.commands
-            )
-        )
-        for step in remedy_steps(_verification_lines(finding), nodes, default_node, finding.resource)
-    ]
 
 
 def numbered_steps(finding: Finding, nodes: Collection[str]) -> list[RemedyStep]:
-    """Return all steps with their kinds and numbers.
-
-    A workaround comes first.  No other step moves, as it may rely on those before it.
-    """
-    remedy, verification = remedy_and_verification_steps(finding, nodes)
-    workarounds = [step for step in remedy if _appears_in(step, finding.workaround)]
-    steps = [
-        *(step._replace(kind="restore") for step in workarounds),
-        *(
-            step._replace(kind="restore", restores_only_nodes=finding.restores_only_nodes)
-            if not workarounds and _appears_in(step, finding.restore)
-            else step
-            for step in remedy
-            if step not in workarounds
-        ),
-        *(step._replace(kind="verify") for step in verification),
-    ]
-    return [step._replace(number=number) for number, step in enumerate(steps, 1)]
+    """Return the steps of a single finding."""
+    return numbered(planned_steps(finding), nodes)
 
 
-def _appears_in(step: RemedyStep, lines: Collection[str]) -> bool:
-    return step.sentence in lines or any(f"$ {command.text}" in lines for command in step.commands)
+def numbered(plan: Iterable[PlannedStep], nodes: Collection[str]) -> list[RemedyStep]:
+    """Lay out steps.  A check that repeats an earlier command runs on the same machine."""
+    steps: list[RemedyStep] = []
+    machines: dict[str, str | None] = {}
+    for number, step in enumerate(plan, 1):
+        commands = _step_commands(step.sentence, step.commands, nodes, step.node, step.resource)
+        if step.kind == "verify":
+            commands = tuple(each._replace(machine=each.machine or machines.get(each.text)) for each in commands)
+        machines |= {command.text: command.machine for command in commands}
+        steps.append(RemedyStep(step.sentence, commands, step.kind, number, step.restores_only_nodes))
+    return steps
+
+
 
 
 def group_under_headings(steps: Sequence[RemedyStep]) -> list[tuple[str, list[RemedyStep]]]:
@@ -247,9 +173,7 @@ def group_under_headings(steps: Sequence[RemedyStep]) -> list[tuple[str, list[Re
 
 
 def _heading_of(step: RemedyStep) -> str:
-    if step.restores_only_nodes:
-        return THEN_REJOIN_HEADING if step.number > 1 else REJOIN_HEADING
-    return THEN_RESTORE_HEADING if step.kind == "restore" and step.number > 1 else HEADINGS[step.kind]
+    return REJOIN_HEADING if step.restores_only_nodes else HEADINGS[step.kind]
 
 
 def first_steps(steps: Sequence[RemedyStep]) -> list[RemedyStep]:

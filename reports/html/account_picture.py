@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
 from ha_report.facts.model import FactKind
-from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.account.model import AccountLink, LinkRole, main_links
 from ha_report.results.finding import Basis, Finding
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
@@ -15,9 +15,9 @@ from reports.content.report_data import Report
 from reports.findings.evidence_parts import parts_beside_proof
 from reports.findings.labelled_parts import LabelledParts, parts_not_in_account, short_title
 from reports.html.outage_bar import OutageBar, notes_on_time, outage_bar
-from reports.incident_list.account_rows import AccountRow, account_row, main_links
+from reports.incident_list.account_rows import AccountRow, account_row
 from reports.incident_list.model import IncidentEntry
-from reports.summary.summary_data import Verdict
+from reports.summary.answer_data import Answer, Headline
 from reports.text.formatting import common_day
 
 MAX_BOXES = 7  # side by side on a laptop
@@ -54,7 +54,7 @@ class AccountPicture(NamedTuple):
     dates_headline: bool  # it has when a node or the quorum was lost, which the badge would date later
 
 
-def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) -> AccountPicture | None:
+def picture_of(report: Report, entry: IncidentEntry | None, answer: Answer) -> AccountPicture | None:
     """Return the picture of an incident; None if it would only repeat the headline."""
     if entry is None:
         return None
@@ -63,11 +63,11 @@ def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) ->
     if len(entry.account) <= 1 and not (bar or notes):
         return None
     clock = partial(TimeWord, dated=common_day(report.window) is None, zone=report.zone)
-    headlines = {verdict.headline, verdict.sentence}
+    titled = {link.statement.facts for link in answer.events if link.title}
 
     def box_of(link: AccountLink) -> LinkBox:
         source = next(iter(link.statement.sources), None)
-        return LinkBox(link, account_row(link, clock), _detail(link, headlines), source)
+        return LinkBox(link, account_row(link, clock), _detail(link, titled), source)
 
     links = list(_merged([link for link in entry.account if not link.is_restated]))
     return AccountPicture(
@@ -76,17 +76,17 @@ def picture_of(report: Report, entry: IncidentEntry | None, verdict: Verdict) ->
         bar=bar,
         notes=notes,
         shows_no_outage=not (bar or report.state.outages or any(link.is_outage for link in entry.account)),
-        dates_headline=any(link.time.time_us and _is_loss_in_headline(link, verdict) for link in links),
+        dates_headline=any(link.time.time_us and _is_loss_in_headline(link, answer.headline) for link in links),
     )
 
 
-def _is_loss_in_headline(link: AccountLink, verdict: Verdict) -> bool:
+def _is_loss_in_headline(link: AccountLink, headline: Headline) -> bool:
     if link.kind is FactKind.NO_QUORUM:
-        return link.role is LinkRole.FAULT and verdict.finding is None
-    return link.kind is FactKind.ABSENT and link.title == verdict.headline
+        return link.role is LinkRole.FAULT and headline.finding is None
+    return link.kind is FactKind.ABSENT and link.role is LinkRole.FAULT
 
 
-def parts_beside_picture(report: Report, subject: Finding | Verdict, entry: IncidentEntry) -> list[LabelledParts]:
+def parts_beside_picture(report: Report, subject: Finding | Headline, entry: IncidentEntry) -> list[LabelledParts]:
     """Return an explanation without the impact and the changes that the picture tells."""
     sentences = {link.statement.sentence for link in entry.account}
     groups = (
@@ -96,9 +96,9 @@ def parts_beside_picture(report: Report, subject: Finding | Verdict, entry: Inci
     return [group for group in groups if group.parts]
 
 
-def has_only_circumstances(subject: Finding | Verdict) -> bool:
+def has_only_circumstances(subject: Finding | Headline) -> bool:
     """Say whether a reader might take what merely happened near a failure for its cause."""
-    finding = subject.finding if isinstance(subject, Verdict) else subject
+    finding = subject.finding if isinstance(subject, Headline) else subject
     if finding is None or finding.observed is None or finding.open_question:
         return False
     if finding.basis is not Basis.NONE:
@@ -117,10 +117,10 @@ def _merged(links: Sequence[AccountLink]) -> Iterator[AccountLink]:
         yield first
 
 
-def _detail(link: AccountLink, headlines: Collection[str]) -> str | None:
+def _detail(link: AccountLink, titled: Collection[tuple[str, ...]]) -> str | None:
     if link.title:
         has_own_label = link.kind is not None
-        return None if has_own_label and link.title in headlines else short_title(link.title)
+        return short_title(link.title) if link.statement.facts in titled or not has_own_label else None
     is_reason = link.role is LinkRole.OBSTACLE and link.is_outage
     is_departure = link.role is LinkRole.TRIGGER and link.kind is FactKind.ABSENT
     if is_reason or is_departure or link.kind in (None, FactKind.CHANGED, FactKind.HELD):

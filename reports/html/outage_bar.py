@@ -3,9 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.incidents.course_model import PhaseKind
 from ha_report.times import SECOND
-from ha_report.translation import Phrase
 from reports.incident_list.entry_texts import downtime_text, phase_texts_by_kind, recovery_rows
 from reports.incident_list.model import IncidentEntry, OutageState
 
@@ -50,11 +48,8 @@ def outage_bar(entry: IncidentEntry) -> OutageBar | None:
 
 def notes_on_time(entry: IncidentEntry) -> list[tuple[str, str]]:
     """Return the labels and texts below the bar.  While an outage lasts, the headline says what it waits for."""
-    course = entry.course
-    notes: list[tuple[str, str]] = []
-    if course.longest is PhaseKind.NOWHERE_TO_RUN and course.obstacles and entry.so_far is None:
-        notes.append((Phrase("Why so long"), Phrase.joined(reason.sentence for reason in course.obstacles)))
-    return notes + recovery_rows(course._replace(phases=()))
+    course = entry.course._replace(phases=())
+    return recovery_rows(course._replace(longest_reasons=()) if entry.so_far else course)
 
 
 def _phases(entry: IncidentEntry) -> Iterator[BarPhase]:

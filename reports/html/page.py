@@ -24,7 +24,13 @@ from reports.content.report_data import Report
 from reports.content.story_parts import shortened_story
 from reports.findings.evidence_parts import parts_beside_proof
 from reports.findings.labelled_parts import certainty_label, further_reading, short_title
-from reports.findings.remedy_steps import group_under_headings, has_shell_alternatives, numbered_steps, remedy_steps
+from reports.findings.remedy_steps import (
+    group_under_headings,
+    has_shell_alternatives,
+    numbered,
+    numbered_steps,
+    remedy_steps,
+)
 from reports.html.account_picture import has_only_circumstances, parts_beside_picture, picture_of
 from reports.html.embedded_data import data_block, report_blocks
 from reports.html.embedded_logs import PageLogs
@@ -162,6 +168,8 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "below": findings_below(report),
         "finding_markdown": partial(finding_markdown, report=report, say=say),
         "sections_of": lambda finding: group_under_headings(numbered_steps(finding, report.node_names)),
+        "sections_of_plan": lambda plan: group_under_headings(numbered(plan, report.node_names)),
+        "is_listed": lambda finding: any(finding is listed for listed in report.findings),
         "remedy_steps": partial(remedy_steps, nodes=report.node_names),
         "risky": findings_by_setting(report),
         "folder": folder,
@@ -181,7 +189,14 @@ def findings_below(report: Report) -> FindingsBelow:
     advice = [finding for finding in report.findings_below if finding.claim.topic is Topic.RISK]
     folded = set(map(id, (*advice, *report.dormant_bugs)))
     links = set(
-        map(id, (*report.older_failures[:6], *(finding for tab in report.tabs for finding in tab.findings[:4])))
+        map(
+            id,
+            (
+                *report.older_failures[:6],
+                *report.answer.findings,
+                *(finding for tab in report.tabs for finding in tab.findings[:4]),
+            ),
+        )
     )
     below = [finding for finding in report.findings_below if id(finding) not in folded]
     shown = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or id(finding) in links]
@@ -203,12 +218,15 @@ def finding_ids(report: Report) -> Callable[[Finding], str]:
 
 def shell_switch_section(report: Report) -> str | None:
     """Return the section that gets the crm/pcs switch: the first with commands for both shells."""
-    below = findings_below(report)
-    for section, findings in (("verdict", report.headlines), ("findings", (*below.shown, *below.advice))):
-        for finding in findings:
-            if has_shell_alternatives(numbered_steps(finding, report.node_names)):
-                return section
-    return None
+    answers, below = (report.answer, *(tab.answer for tab in report.tabs)), findings_below(report)
+    if any(has_shell_alternatives(numbered(answer.plan, report.node_names)) for answer in answers):
+        return "verdict"
+    findings = (*below.shown, *below.advice)
+    return (
+        "findings"
+        if any(has_shell_alternatives(numbered_steps(each, report.node_names)) for each in findings)
+        else None
+    )
 
 
 def finding_markdown(finding: Finding, report: Report, say: Language) -> str:

@@ -1,19 +1,14 @@
 """An account as the rows that the terminal, the ticket and the postmortem print."""
 
-from collections import Counter
-from collections.abc import Collection, Sequence
 from datetime import tzinfo
 from typing import NamedTuple
 
-from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from ha_report.wording.times import TimeFormatter, is_vague, when_phrase
-from reports.content.report_data import Report
 from reports.findings.labelled_parts import short_title
-from reports.incident_list.model import IncidentEntry
-from reports.summary.summary_data import Verdict
+from reports.summary.summary_data import Summary
 from reports.text.formatting import common_day
 
 ROLE_NAMES = {
@@ -25,14 +20,6 @@ ROLE_NAMES = {
     LinkRole.AFTERMATH: Phrase("Aftermath"),
 }
 MAX_LINKS = 14
-_ROLES_BY_WEIGHT = (
-    LinkRole.FAULT,
-    LinkRole.OBSTACLE,
-    LinkRole.TRIGGER,
-    LinkRole.RESPONSE,
-    LinkRole.REPAIR,
-    LinkRole.AFTERMATH,
-)
 
 
 class AccountRow(NamedTuple):
@@ -53,61 +40,15 @@ def account_row(link: AccountLink, clock: TimeFormatter) -> AccountRow:
     return AccountRow(time, ROLE_NAMES[link.role], link.statement.text)
 
 
-def main_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
-    """Shorten an account.  Its outcome stays longest, then the decisive or first link of each role, and so on."""
-    earlier = Counter[LinkRole](link.role for link in links if link.is_decisive)
-    weights = []
-    for link in links:
-        turn = 0 if link.is_decisive else earlier[link.role]
-        weights.append((link.brief is None, turn, _ROLES_BY_WEIGHT.index(link.role)))
-        earlier[link.role] += not link.is_decisive
-    kept = sorted(range(len(links)), key=weights.__getitem__)[:most]
-    return [links[index] for index in sorted(kept)]
-
-
-def screen_rows(
-    report: Report, entry: IncidentEntry | None, verdict: Verdict, most: int = MAX_LINKS, *, has_fault: bool = True
-) -> list[AccountRow]:
-    """Return the rows to print below a headline, without what that and the state lines say.
-
-    Without `has_fault`, the headline alone stands for the fault, unless that would leave a trigger without its effect.
-    """
-    if entry is None:
-        return []
-    stated = {fact for line in report.state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
-    headlines = {verdict.headline, verdict.sentence}
-    also_found = {finding.title for finding in report.also_found}
-    links = [
-        link
-        for link in entry.account
-        if not (link.is_restated or _is_on_screen(link, stated, headlines))
-        if link.kind or link.title not in also_found
-    ]
-    others = [link for link in links if link.role is not LinkRole.FAULT or link.title not in headlines]
-    if not (others and (has_fault or others[0].role is LinkRole.TRIGGER)):
-        links = others
-    clock = _clock(report.zone, is_dated=common_day(report.window) is None)
-    headlines |= also_found
+def event_rows(summary: Summary) -> list[AccountRow]:
+    """Return the events of the answer.  A state at the end of the files has "now" for its time."""
+    clock = _clock(summary.zone, is_dated=common_day(summary.window) is None)
     rows = []
-    for link in main_links(links, most):
+    for link in summary.answer.events:
         row = account_row(link, clock)
-        rows.append(
-            row._replace(text=short_title(link.title))
-            if link.title and link.title not in headlines and _has_cause(link)
-            else row
-        )
+        time = row.time or (Phrase("now") if link.holds else "")
+        rows.append(row._replace(time=time, text=short_title(link.title) if link.title else row.text))
     return rows
-
-
-def _is_on_screen(link: AccountLink, stated: set[str], headlines: Collection[str]) -> bool:
-    if link.time.time_us is not None:
-        return link.title in headlines and not _has_cause(link)
-    return link.title in headlines if link.title else stated.issuperset(link.statement.facts)
-
-
-def _has_cause(link: AccountLink) -> bool:
-    """Say whether the title of a link can say more than its statement."""
-    return link.kind not in (None, FactKind.FENCING_NOTIFIED)
 
 
 def _clock(zone: tzinfo, *, is_dated: bool) -> TimeFormatter:

@@ -1,5 +1,6 @@
 """The words for an incident's downtime and recovery."""
 
+from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
@@ -14,7 +15,6 @@ _PHASE_NAMES = {
     PhaseKind.NOWHERE_TO_RUN: Phrase("with nowhere to run"),
     PhaseKind.STARTING: Phrase("spent starting"),
     PhaseKind.PROMOTING: Phrase("spent promoting"),
-    PhaseKind.UNKNOWN: Phrase("that the logs do not explain"),
 }
 
 
@@ -33,20 +33,21 @@ def services_text(entry: IncidentEntry) -> str:
     return f"{names[0]} +{len(names) - 1}" if len(names) > 1 else "".join(names)
 
 
+def phase_text(kind: PhaseKind, length: Bounds) -> str:
+    """Return "12 s waiting for fencing"."""
+    return Phrase("{length} {phase}", length=length_text(length), phase=_PHASE_NAMES[kind])
+
+
 def phase_texts(course: RecoveryCourse) -> list[str]:
-    """Return each phase of a second or more with its length; nothing if the logs explain none."""
+    """Return each known phase of a second or more with its length."""
     return list(phase_texts_by_kind(course).values())
 
 
 def phase_texts_by_kind(course: RecoveryCourse) -> dict[PhaseKind, str]:
     """Return the texts of `phase_texts`, each under its phase."""
-    notable = {kind: length for kind, length in course.phases if length.latest_us and length.latest_us >= SECOND}
-    if notable.keys() <= {PhaseKind.UNKNOWN}:
-        return {}
-    texts: dict[PhaseKind, str] = {
-        kind: Phrase("{length} {phase}", length=length_text(length), phase=_PHASE_NAMES[kind])
-        for kind, length in notable.items()
-    }
+    known = ((kind, length) for kind, length in course.phases if kind is not PhaseKind.UNKNOWN)
+    notable = {kind: length for kind, length in known if length.latest_us and length.latest_us >= SECOND}
+    texts: dict[PhaseKind, str] = {kind: phase_text(kind, length) for kind, length in notable.items()}
     if course.since_trigger_us and PhaseKind.DETECTION in texts:
         words = {"phase": texts[PhaseKind.DETECTION], "length": duration_text(course.since_trigger_us / SECOND)}
         texts[PhaseKind.DETECTION] = Phrase("{phase} ({length} after the trigger)", **words)
@@ -55,11 +56,9 @@ def phase_texts_by_kind(course: RecoveryCourse) -> dict[PhaseKind, str]:
 
 def recovery_rows(course: RecoveryCourse) -> list[tuple[str, str]]:
     """Return what took the time in a recovery, as labels with their texts."""
-    # The account tells why a service had nowhere to run.
-    delay = Phrase("Further delay") if course.longest is PhaseKind.NOWHERE_TO_RUN else Phrase("Why so long")
     rows: list[tuple[str, str]] = [
         (Phrase("Time taken"), Phrase.joined(phase_texts(course), ", ")),
-        (delay, Phrase.joined(reason.sentence for reason in course.delays)),
+        (Phrase("Why so long"), Phrase.joined(reason.sentence for reason in course.longest_reasons)),
         (Phrase("Fence race"), Phrase.joined(statement.sentence for statement in course.race)),
         (Phrase("Replication"), Phrase.joined(statement.sentence for statement in course.replication)),
     ]
@@ -76,14 +75,4 @@ def all_recovery_rows(entry: IncidentEntry) -> list[tuple[str, str]]:
         label = Phrase("Outage of {service} at about {time}", service=course.service, time=TimeWord(time_us))
         rows.append((label, Phrase.joined(phases, ", ")))
         rows += [row for row in recovery_rows(course._replace(phases=())) if row not in rows]
-        rows += [(Phrase("Obstacle"), each.sentence) for each in course.obstacles if each not in entry.course.obstacles]
     return rows
-
-
-def notable_recovery_rows(entry: IncidentEntry | None) -> list[tuple[str, str]]:
-    """Return the rows for a first screen.  While an outage lasts, the findings say what keeps the service down."""
-    if entry is None:
-        return []
-    if entry.lasts or entry.course.is_quick:
-        return recovery_rows(RecoveryCourse(race=entry.course.race, replication=entry.course.replication))
-    return recovery_rows(entry.course)

@@ -35,7 +35,7 @@ def other_findings_section(report: Report, say: Language, printed: set[str]) -> 
         if length > LONGEST_FINDINGS:
             break
     title = say("Other findings ({count})", count=f"{len(findings):,}")
-    is_folded = report.verdict.confidence in ("certain", "likely") or report.verdict.is_healthy
+    is_folded = report.headline.confidence in ("certain", "likely") or report.headline.is_healthy
     return MarkdownSection(title, texts, omitted_count=len(findings) - len(texts), weight=4, is_folded=is_folded)
 
 

@@ -22,9 +22,9 @@ MAX_AGENTS = 10
 
 def proof_section(report: Report, say: Language) -> MarkdownSection:
     """Return the proof section; the deciding line and the quoted messages are shown with their context."""
-    verdict = report.verdict
-    lines = report.proof(verdict.evidence)
-    parts = verdict.finding.parts if verdict.finding else ()
+    headline = report.headline
+    lines = report.proof(headline.evidence)
+    parts = headline.finding.parts if headline.finding else ()
     quotations = [line for part in parts if part.aspect is Aspect.SAID for line in part.proof]
     cited = [line for part in parts for line in part.proof]
     with_context = list(dict.fromkeys((*lines.first[:1], *quotations)))[:MAX_PASSAGES]
@@ -42,7 +42,7 @@ def proof_section(report: Report, say: Language) -> MarkdownSection:
             printed.update(neighbour[:2] for neighbour in passage)
             block = _passage_block(line, passage, proof_sources) if passage[1:] else proof_block([line], LONGEST_LINE)
             pieces.append("\n".join(block))
-    heading = say("Proof") if verdict.finding else say("Log lines about it")
+    heading = say("Proof") if headline.finding else say("Log lines about it")
     return MarkdownSection(heading, pieces, weight=4)
 
 

@@ -1,6 +1,6 @@
 """A finding in Markdown: cause, remedy, proof and references."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.files.safe_regex import lazy_compile
@@ -11,7 +11,7 @@ from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, parts_not_in_account
 from reports.findings.remedy_steps import MILD_EFFECTS, RemedyStep, StepCommand, group_under_headings, numbered_steps
 from reports.markdown.escaping import code_block, escaped, shortened
-from reports.summary.summary_data import Verdict
+from reports.summary.answer_data import Headline
 from reports.text.control_characters import one_line
 from reports.text.language import Language
 
@@ -36,17 +36,17 @@ def finding_lines(
     lines = report.proof(finding.evidence)
     shown = lines.first if is_short else (*lines.first, *lines.rest)
     yield from proof_block(shown)
-    for step in remedy_blocks(finding, report.node_names, say, printed):
+    for step in remedy_blocks(numbered_steps(finding, report.node_names), say, printed):
         yield from step
     yield from reference_lines(finding, say)
 
 
 def explanation_blocks(
-    subject: Finding | Verdict, say: Language, printed: set[str], account: Sequence[AccountLink] = ()
+    subject: Finding | Headline, say: Language, printed: set[str], account: Sequence[AccountLink] = ()
 ) -> Iterator[list[str]]:
     """Yield the lines of each part of an explanation, without what is in `printed` or in the `account`."""
     own_parts = parts_not_in_account(labelled_parts(subject), account)
-    finding = subject.finding if isinstance(subject, Verdict) else subject
+    finding = subject.finding if isinstance(subject, Headline) else subject
     for labelled in with_clues(own_parts, finding):
         label = f"**{prose(labelled.label, say)}:**"
         if labelled.aspect is Aspect.SAID:
@@ -60,7 +60,7 @@ def explanation_blocks(
             ]
             yield [label, "", *(f"- {item}" for item in items), ""] if items else []
         elif text := take_new_sentences(prose(labelled.text, say), printed):
-            paragraph = text if isinstance(subject, Verdict) and not subject.finding else f"{label} {text}"
+            paragraph = text if isinstance(subject, Headline) and not subject.finding else f"{label} {text}"
             yield [paragraph, ""]
 
 
@@ -99,10 +99,10 @@ def proof_block(evidence: Iterable[Evidence], longest: int = MAX_TEXT_LENGTH) ->
         yield from code_block(lines)
 
 
-def remedy_blocks(finding: Finding, nodes: Collection[str], say: Language, printed: set[str]) -> Iterator[list[str]]:
+def remedy_blocks(plan: Sequence[RemedyStep], say: Language, printed: set[str]) -> Iterator[list[str]]:
     """Yield the lines of each step of the remedy and the verification, numbered consecutively."""
     number = 0
-    for title, steps in group_under_headings(numbered_steps(finding, nodes)):
+    for title, steps in group_under_headings(plan):
         heading = [f"**{say.text(title)}**", ""]
         for step in steps:
             lines = step_lines(step, number + 1, say, printed)

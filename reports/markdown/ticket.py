@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.translation import Phrase
 from reports.content.report_data import Report
-from reports.incident_list.account_rows import screen_rows
-from reports.incident_list.entry_texts import notable_recovery_rows
+from reports.findings.remedy_steps import numbered
+from reports.incident_list.account_rows import event_rows
 from reports.markdown import details, evidence
 from reports.markdown.escaping import MarkdownSection, byte_size, code_block
 from reports.markdown.finding import (
@@ -115,27 +115,29 @@ def headline_blocks(report: Report, say: Language) -> Iterator[list[str]]:
         state.append(item)
     if state:
         yield [*state, ""]
-    yield [f"# {prose(report.verdict.headline, say)}", ""]
-    if report.verdict.fault:
-        yield [certainty_line(report.verdict.fault, say), "", f"**{prose(report.verdict.sequel, say)}**", ""]
+    for warning in report.answer.data_warnings:
+        yield [f"**{prose(warning, say)}**", ""]
+    yield [f"# {prose(report.headline.sentence, say)}", ""]
 
 
 def cause_and_remedy_blocks(report: Report, say: Language, printed: set[str]) -> Iterator[list[str]]:
-    """Yield the cause, the files to attach if it is unknown, and the steps."""
-    verdict = report.verdict
-    if verdict.finding:
-        yield [certainty_line(verdict.finding, say), ""]
+    """Yield the cause, what is still in the way, the events, the files to attach if the cause is unknown, and the steps."""
+    answer, headline = report.answer, report.headline
+    if headline.finding:
+        yield [certainty_line(headline.finding, say), ""]
     if agents := evidence.agents_line(report):
         yield [prose(agents, say), ""]
-    account = report.told_incident.account if report.told_incident else ()
-    yield from explanation_blocks(verdict, say, printed, account)
-    if rows := screen_rows(report, report.told_incident, verdict):
-        links = (f"- **{prose(Phrase.joined((row.time, row.role)), say)}:** {prose(row.text, say)}" for row in rows)
-        yield [*links, ""]
-    for label, text in notable_recovery_rows(report.told_incident):
+    account = report.main_incident.account if report.main_incident else ()
+    yield from explanation_blocks(headline, say, printed, account)
+    for label, finding in answer.sequels:
+        yield [f"**{prose(Phrase('{label}: {text}', label=label, text=finding.title), say)}**", ""]
+    if rows := event_rows(report):
+        times = (f"**{prose(row.time, say)}** " if row.time else "" for row in rows)
+        yield [*(f"- {time}{prose(row.text, say)}" for time, row in zip(times, rows, strict=True)), ""]
+    for label, text in answer.notes:
         yield [f"**{prose(label, say)}:** {prose(text, say)}", ""]
     if request := report.ticket.attachment_request:
         yield [prose(request, say), ""]
-    if remedy_finding := verdict.finding or verdict.reminder:
-        yield from remedy_blocks(remedy_finding, report.node_names, say, printed)
-        yield [*reference_lines(remedy_finding, say)]
+    yield from remedy_blocks(numbered(answer.plan, report.node_names), say, printed)
+    if finding_with_references := headline.finding or headline.reminder:
+        yield [*reference_lines(finding_with_references, say)]

@@ -9,6 +9,7 @@ from datetime import datetime, tzinfo
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
+from reports.summary.answer_data import Answer, Headline, StateLine
 from ha_report.cluster.model.core import ClusterFacts, Evidence, FailedOperation, Source
 from ha_report.history.service_state_model import ServiceState
 from ha_report.results.finding import Finding
@@ -33,46 +34,8 @@ class FailureGroup(NamedTuple):
     sources: tuple[Source, ...]
 
 
-class Verdict(NamedTuple):
-    """The headline of the report: what failed, where and why."""
-
-    sentence: str
-    severity: str  # "error", "warning", "notice"
-    confidence: str | None  # None: no rule found a cause
-    cause: str | None  # a few more sentences
-    finding: Finding | None  # the source of the sentence, if it is from a rule
-    evidence: tuple[Evidence, ...] = ()
-    is_healthy: bool = False  # a status output shows that all is well, and there is nothing to do
-    reminder: Finding | None = None  # of a healthy cluster: what an administrator may want to end, such as a standby
-    fault: Finding | None = None  # how the incident began, if `finding` is about an obstacle or the aftermath
-
-    @property
-    def headline(self) -> str:
-        """The sentence on the fault.  Outputs for pagers lead with `sentence`, which is about what is wrong now."""
-        return self.fault.title if self.fault else self.sentence
-
-    @property
-    def sequel(self) -> str:
-        """The sentence as it stands below the headline of a `fault`."""
-        claim = self.finding.claim if self.finding else None
-        label = Phrase("Still in the way") if claim and claim.outages else Phrase("Then")
-        return Phrase("{label}: {text}", label=label, text=self.sentence)
 
 
-class StateLine(NamedTuple):
-    """One of the state lines above the headline: "Down: web, since 21:16:49"."""
-
-    kind: str  # "bad", "doubtful", "good", "plain"; "source" for the time and the source of the answer
-    label: str | None
-    text: str | None
-    facts: tuple[str, ...] = ()  # ids of the facts that it states
-
-    @property
-    def full_text(self) -> str:
-        """The whole line, including its label."""
-        if self.label and self.text:
-            return Phrase("{label}: {text}", label=self.label, text=self.text)
-        return self.label or self.text or ""
 
 
 class Proof(NamedTuple):
@@ -100,26 +63,32 @@ class Summary:
     version: str  # of the program that made it
     zone: tzinfo  # of the cluster's logs
     window: tuple[datetime | None, datetime | None]
-    state_lines: tuple[StateLine, ...]
     state: ServiceState
-    verdict: Verdict
+    answer: Answer
     cluster: ClusterFacts
     node_names: frozenset[str]  # of all nodes that a snapshot, a failure or a log names
     findings: tuple[Finding, ...]
-    proofs: Mapping[tuple[Evidence, ...], Proof]  # by the lines of a finding or verdict
-    told: int | None  # the number of the incident that the verdict is about
-    risk_lines: tuple[StateLine, ...] = ()  # what still runs, and what protection is gone
-    pressing_findings: tuple[Finding, ...] = ()  # the other findings for the first screen
+    proofs: Mapping[tuple[Evidence, ...], Proof]  # by the lines of a finding or headline
     running_by_resource: tuple[tuple[str, bool], ...] = ()  # each resource whose state is known, and whether it runs
 
+    @property
+    def headline(self) -> Headline:
+        """The headline of the answer."""
+        return self.answer.headline
+
+    @property
+    def state_lines(self) -> tuple[StateLine, ...]:
+        """The state lines of the answer."""
+        return self.answer.state_lines
+
     def proof(self, evidence: tuple[Evidence, ...]) -> Proof:
-        """Return the lines of a finding or a verdict in the order in which they are shown."""
+        """Return the lines of a finding or a headline in the order in which they are shown."""
         return self.proofs.get(evidence) or Proof(evidence[:FIRST_LINES], evidence[FIRST_LINES:], ())
 
     @property
     def other_findings(self) -> tuple[Finding, ...]:
-        """The findings without the one that is the verdict."""
-        return tuple(finding for finding in self.findings if finding is not self.verdict.finding)
+        """The findings without the one that is the headline."""
+        return tuple(finding for finding in self.findings if finding is not self.headline.finding)
 
     @cached_property
     def wrong_now(self) -> frozenset[str]:

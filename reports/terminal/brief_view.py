@@ -9,8 +9,9 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.results.finding import Aspect
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import LabelledParts, labelled_parts, row_title, short_title
-from reports.findings.remedy_steps import RemedyStep, first_steps, numbered_steps
-from reports.summary.summary_data import Summary, Verdict
+from reports.findings.remedy_steps import RemedyStep, first_steps, numbered
+from reports.summary.answer_data import Headline
+from reports.summary.summary_data import Summary
 from reports.terminal.finding import confidence_of, plan_lines, quotation, quoted_line, state_lines
 from reports.terminal.style import Terminal, display_width
 
@@ -37,16 +38,15 @@ _COLOUR = lazy_compile(r"\x1b\[[\d;]*m")
 def state_and_headline(report: Summary, terminal: Terminal) -> list[str]:
     """Return what is down, and the headline."""
     report = report.in_local_time
-    return [*_state_rows(report, terminal), *_title_rows(report.verdict, terminal)]
+    return [*_state_rows(report, terminal), *_title_rows(report.headline, terminal)]
 
 
 def lines(report: Summary, terminal: Terminal) -> list[str]:
     """Return lines that take at most ROWS rows of the terminal."""
     report = report.in_local_time
-    headline = report.verdict
+    headline = report.headline
     head = [*_state_rows(report, terminal), "", *_title_rows(headline, terminal)]
-    finding = headline.finding or headline.reminder
-    plan = numbered_steps(finding, report.node_names) if finding else []
+    plan = numbered(report.answer.plan, report.node_names)
     room = ROWS - len(head) - len(_footer(len(plan), terminal))
     rest = room - len(_other_finding_rows(report, terminal, 1))
     reserved = len(_explanation_rows(headline, terminal, EXPLANATION_ROWS))
@@ -70,14 +70,14 @@ def _state_rows(report: Summary, terminal: Terminal) -> list[str]:
     return state if len(state) <= STATE_ROWS else [*state[: STATE_ROWS - 1], "  …"]
 
 
-def _title_rows(headline: Verdict, terminal: Terminal) -> list[str]:
+def _title_rows(headline: Headline, terminal: Terminal) -> list[str]:
     confidence = confidence_of(headline, terminal)
     title = terminal.say.text(short_title(headline.sentence))
     rows = _wrap_and_truncate(title, TITLE_ROWS, terminal, after=f" ({confidence})" if confidence else "", later="")
     return [terminal.paint(row, headline.severity) for row in rows]
 
 
-def _explanation_rows(headline: Verdict, terminal: Terminal, room: int) -> list[str]:
+def _explanation_rows(headline: Headline, terminal: Terminal, room: int) -> list[str]:
     """Return the parts of the explanation in at most `room` rows; the less important ones are cut first."""
     groups = labelled_parts(headline)
     texts = [_labelled_text(group, terminal) if headline.finding else terminal.say.text(group.text) for group in groups]
@@ -162,9 +162,10 @@ def _step_block(shown: Iterable[RemedyStep], terminal: Terminal) -> list[str]:
 
 def _other_finding_rows(report: Summary, terminal: Terminal, count: int) -> list[str]:
     """Return the rows of the first `count` other findings that need attention; the last one counts the rest."""
-    findings, rows = report.pressing_findings, []
-    for number, finding in enumerate(findings[:count], 1):
-        text = terminal.say("{label}: {text}", label=Phrase("Also found"), text=row_title(finding))
+    answer, rows = report.answer, []
+    findings = [*answer.sequels, *((Phrase("Also found"), finding) for finding in answer.other_troubles)]
+    for number, (label, finding) in enumerate(findings[:count], 1):
+        text = terminal.say("{label}: {text}", label=label, text=row_title(finding))
         more = ""
         if number == count < len(findings):
             more = " " + terminal.say("(and {count} more)", count=len(findings) - count)
@@ -173,7 +174,7 @@ def _other_finding_rows(report: Summary, terminal: Terminal, count: int) -> list
 
 
 def _deciding_line_rows(report: Summary, terminal: Terminal) -> list[str]:
-    proof = report.proof(report.verdict.evidence)
+    proof = report.proof(report.headline.evidence)
     if not proof.first:
         return []
     return ["", *quoted_line(proof.first[0], proof.highlighted_words, terminal)]

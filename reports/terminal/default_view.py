@@ -1,222 +1,165 @@
-"""What `show` prints by default: the state, the headline with its deciding line, the account, and the steps.
+"""What `show` prints by default: the answer.
 
-Where that is too long, the least important parts are left to `--all`.  No sentence is cut.
+Where that is too long, the least important parts are left to `--all`.  No sentence is cut, and neither are the events
+or the steps that protect the data and restore the service.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
-from ha_report.results.finding import Aspect, Finding, Topic
+from ha_report.results.finding import Aspect, Finding
 from ha_report.translation import Phrase
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import MOST_CLUES, with_clues
 from reports.findings.labelled_parts import labelled_parts, parts_not_in_account, parts_not_in_state_lines, row_title
-from reports.findings.remedy_steps import RemedyStep, numbered_steps
-from reports.incident_list.account_rows import MAX_LINKS, screen_rows
-from reports.incident_list.entry_texts import notable_recovery_rows
-from reports.summary.summary_data import Verdict
+from reports.findings.remedy_steps import RemedyStep, numbered
+from reports.incident_list.account_rows import event_rows
 from reports.summary.unread_files import unread_file_notes
 from reports.terminal.finding import (
-    fault_lines,
     file_and_line,
     headline_lines,
     labelled_lines,
     lines_command,
     plan_lines,
     quotation,
+    sequel_lines,
     state_lines,
 )
-from reports.terminal.incident_lines import account_lines, other_incident_count_lines, other_incident_lines
+from reports.terminal.incident_lines import event_lines
 from reports.terminal.style import Terminal
 
 MAX_LINES = 40
-MAX_LINES_IF_HEALTHY = 8
-MAX_OTHER_FINDINGS = 3
-MAX_FURTHER_OUTAGES = 20
+MAX_OTHER_FINDINGS = 3  # besides those that keep a service down
+MAX_OUTAGE_FINDINGS = 20
 MAX_NOTES = 3
-_CLUES_BEFORE_STEPS = 5  # that matter more than the later steps, while the cause is not known
-_MAIN_LINKS, _FEWEST_LINKS = 5, 2
-_CLUES_OF_FAULT = 3  # where another finding gets the steps
+_FEWEST_CLUES = 3
 _CITING_ASPECTS = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)  # their parts are printed with their places
-_ESSENTIAL_ASPECTS = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
+_ESSENTIAL_ASPECTS = frozenset({Aspect.CAUSE, *_CITING_ASPECTS})
 
 
 class _Selection(NamedTuple):
-    """How much of a report is printed."""
+    """How much of an answer is printed."""
 
     aspects: frozenset[Aspect]
     step_count: int
-    link_count: int = MAX_LINKS
     clue_count: int = MOST_CLUES
-    incidents: Literal["titles", "downtimes", "count"] = "titles"  # how the other incidents are listed
 
 
 def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> list[str]:
-    """Return as much as fits into MAX_LINES; a trouble that lasts always has its steps up to the first command.
-
-    The headlines of further outages come on top of that, so that they do not displace the steps.
-    With `arguments`, another command reads the same files.
-    """
+    """Return the answer, if possible in MAX_LINES.  With `arguments`, another command reads the same files."""
     report = report.in_local_time
-    finding = report.verdict.finding or report.verdict.reminder
-    plan = numbered_steps(finding, report.node_names) if finding else []
-    if report.verdict.is_healthy:
-        return _healthy_lines(report, len(plan), terminal)
+    answer, plan = report.answer, numbered(report.answer.plan, report.node_names)
+    head = [*state_lines(report, terminal), "", *headline_lines(answer.headline, terminal)]
+    middle = [
+        *_sequel_lines(report, terminal),
+        *event_lines(event_rows(report), answer.notes, terminal),
+        *_other_trouble_lines(answer.other_troubles, terminal),
+    ]
+    more = ["", *terminal.wrapped(answer.other_incidents or ""), *_note_lines(report, terminal)]
     printed: list[str] = []
-    others = {
-        "titles": [*other_incident_lines(report, terminal), ""],
-        "downtimes": [*other_incident_lines(report, terminal, has_titles=False), ""],
-        "count": ["", *other_incident_count_lines(report, terminal)],
-    }
-    most_lines = MAX_LINES + len([*_headlines(_further_outage_findings(report), terminal)])
-    knows_cause = finding is not None and finding.basis.names_cause
-    is_over = finding is not None and finding.claim.over_us is not None
-    for selection in _selections(plan, knows_cause=knows_cause, is_over=is_over):
+    for selection in _selections(report, plan):
         printed = [
-            *state_lines(report, terminal),
-            "",
-            *_headline_lines(report.verdict, terminal, selection),
+            *head,
             *_explanation_lines(report, terminal, selection),
-            *_account_lines(report, terminal, selection.link_count),
-            *_other_finding_lines(report, terminal),
+            *middle,
             *plan_lines(plan[: selection.step_count], terminal),
-            *others[selection.incidents],
-            *_note_lines(report, terminal),
+            *more,
             *_footer(len(plan) - selection.step_count, terminal),
             *lines_command(report, arguments, terminal),
         ]
-        if len(printed) <= most_lines:
+        if len(printed) <= MAX_LINES:
             break
     return printed
 
 
-def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool, is_over: bool) -> Iterator[_Selection]:
+def _selections(report: Report, plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
     """Yield shorter and shorter selections.  Steps are dropped from the end, as each may rely on those before it."""
     aspects = frozenset(Aspect) - {Aspect.RULED_OUT}
-    yield _Selection(aspects, step_count=len(plan))
+    if report.answer.events:
+        aspects -= {Aspect.IMPACT}
+    if report.headline.is_healthy:  # its steps only end what somebody has set on purpose
+        yield _Selection(aspects, step_count=0)
+        return
+    yield _Selection(aspects, len(plan))
     remedy_count = sum(step.kind != "verify" for step in plan)
-    selection = _Selection(aspects, step_count=remedy_count)
-    yield selection
-    selection = selection._replace(link_count=_MAIN_LINKS)
-    yield selection
-    selection = selection._replace(aspects=aspects - {Aspect.IMPACT, Aspect.MEANING})
-    yield selection
-    yield selection._replace(incidents="downtimes")
-    needed_clues = 3 if knows_cause else _CLUES_BEFORE_STEPS
-    selection = selection._replace(aspects=_ESSENTIAL_ASPECTS | {Aspect.DIFFERS})
-    for clues in range(MOST_CLUES, needed_clues - 1, -1):
-        yield selection._replace(clue_count=clues, incidents="downtimes")
-    if knows_cause:  # the other incidents are news, whereas further clues only confirm it
-        for clues in reversed(range(1, needed_clues)):
-            yield selection._replace(clue_count=clues, incidents="downtimes")
-    selection = selection._replace(clue_count=needed_clues, incidents="count")
-    yield selection
-    selection = selection._replace(aspects=_ESSENTIAL_ASPECTS)
-    first_command = next((step.number for step in plan[:remedy_count] if step.commands), min(remedy_count, 1))
-    if is_over:  # what happened then matters more than any step
-        first_command = 0
-    for count in range(remedy_count, first_command - 1, -1):
-        yield selection._replace(step_count=count)
-    selection = selection._replace(link_count=_FEWEST_LINKS)  # why it happened matters more than how it went on
-    for clues in reversed(range(needed_clues + 1)):
-        yield selection._replace(step_count=first_command, clue_count=clues)
-    for links in reversed(range(selection.link_count)):
-        yield selection._replace(step_count=first_command, clue_count=0, link_count=links)
+    yield _Selection(aspects, remedy_count)
+    for count in range(remedy_count, _needed_step_count(plan[:remedy_count]) - 1, -1):
+        yield _Selection(_ESSENTIAL_ASPECTS, count)
+    for clues in range(MOST_CLUES - 1, _FEWEST_CLUES - 1, -1):
+        yield _Selection(_ESSENTIAL_ASPECTS, _needed_step_count(plan[:remedy_count]), clues)
 
 
-def _headline_lines(verdict: Verdict, terminal: Terminal, selection: _Selection) -> Iterator[str]:
-    """Yield the headline, and below it the finding that gets the steps, if that is another."""
-    if fault := verdict.fault:
-        aspects = _ESSENTIAL_ASPECTS if Aspect.MEANING in selection.aspects else {Aspect.SAID}
-        groups = [group for group in labelled_parts(fault) if group.aspect in aspects]
-        yield from fault_lines(fault, with_clues(groups, fault, _CLUES_OF_FAULT), terminal)
-        verdict = verdict._replace(sentence=verdict.sequel)
-    yield from headline_lines(verdict, terminal)
-
-
-def _account_lines(report: Report, terminal: Terminal, link_count: int) -> Iterator[str]:
-    entry = report.told_incident
-    links = screen_rows(report, entry, report.verdict, link_count, has_fault=link_count > _MAIN_LINKS)
-    return account_lines(links, notable_recovery_rows(entry), terminal)
-
-
-def _healthy_lines(report: Report, optional_steps: int, terminal: Terminal) -> list[str]:
-    """Return the lines for a healthy cluster, with details if there is room."""
-    head = [*state_lines(report, terminal), *headline_lines(report.verdict, terminal)]
-    foot = [*_other_finding_lines(report, terminal), *_note_lines(report, terminal), *_footer(optional_steps, terminal)]
-    if reminder := report.verdict.reminder:
-        return [*head, *terminal.wrapped(reminder.title), *foot]
-    if not report.verdict.cause:
-        return [*head, *foot]
-    details = terminal.wrapped(report.verdict.cause)
-    if len(head) + len(details) + len(foot) > MAX_LINES_IF_HEALTHY:
-        return [*head, *foot]
-    return [*head, *details, *foot]
+def _needed_step_count(plan: Sequence[RemedyStep]) -> int:
+    """Return the number of the last step that protects or restores; without one, that of the first step."""
+    return max((step.number for step in plan if step.kind != "fix"), default=min(len(plan), 1))
 
 
 def _explanation_lines(report: Report, terminal: Terminal, selection: _Selection) -> Iterator[str]:
     """Yield the chosen parts of the explanation, and the deciding line unless one of them cites it."""
-    finding = report.verdict.finding
-    if report.verdict.fault and finding and not (finding.claim.outages or finding.resource):
-        return  # the room goes to the fault
-    groups = [group for group in parts_not_in_state_lines(report.verdict, report) if group.aspect in selection.aspects]
-    groups = with_clues(groups, report.verdict.finding, selection.clue_count)
-    if told := report.told_incident:
-        groups = parts_not_in_account(groups, told.account)
-    title = report.verdict.sentence
-    yield from labelled_lines(groups, terminal, "  ", title=title)
-    proof = report.proof(report.verdict.evidence)
+    headline = report.headline
+    if headline.is_healthy:
+        yield from terminal.wrapped(headline.cause or "", "  ")
+        return
+    groups = [group for group in parts_not_in_state_lines(headline, report) if group.aspect in selection.aspects]
+    groups = parts_not_in_account(with_clues(groups, headline.finding, selection.clue_count), report.answer.events)
+    yield from labelled_lines(groups, terminal, "  ", title=headline.sentence)
+    proof = report.proof(headline.evidence)
     if not proof.first or any(part.words for group in groups for part in group.parts):
         return
     line = (proof.deciding or proof.first)[0]
     if any(line in part.proof[:1] for group in groups if group.aspect in _CITING_ASPECTS for part in group.parts):
         return
     words = " … ".join(words for words in proof.highlighted_words if words in line.text) or line.text.strip()
-    if words in title or not proof.deciding:
+    if words in headline.sentence or not proof.deciding:
         text = Phrase("See {place}", place=file_and_line(line))
     else:
         text = Phrase("{label}: {text}", label=file_and_line(line), text=quotation(words))
     yield from terminal.wrapped(text, "  ", "    ", style="soft")
 
 
-def _other_finding_lines(report: Report, terminal: Terminal) -> Iterator[str]:
-    """Yield the headlines of the other findings that need attention."""
-    others = report.also_found
-    if others:
+def _sequel_lines(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield the further troubles of the incident, each with its first quotation."""
+    listed = set(map(id, _listed([sequel.finding for sequel in report.answer.sequels])))
+    for sequel in report.answer.sequels:
+        if id(finding := sequel.finding) in listed:
+            yield from sequel_lines(sequel, terminal)
+            said = [
+                group._replace(parts=group.parts[:1])
+                for group in labelled_parts(finding)
+                if group.aspect is Aspect.SAID
+            ]
+            new = [group for group in said[:1] if (group.parts[0].words or finding.title) not in finding.title]
+            yield from labelled_lines(new, terminal, "  ", title=finding.title)
+    yield from _omitted_count_lines(len(report.answer.sequels) - len(listed), terminal)
+
+
+def _other_trouble_lines(findings: Sequence[Finding], terminal: Terminal) -> Iterator[str]:
+    if findings:
         yield from terminal.heading(terminal.say("Also found"))
-    listed = _listed_findings(report)
-    yield from _headlines(listed, terminal)
-    if more := len(others) - len(listed):
-        yield f"  ... {terminal.say.counted('{count} more finding', '{count} more findings', more)}"
-
-
-def _headlines(findings: Iterable[Finding], terminal: Terminal) -> Iterator[str]:
-    for finding in findings:
+    listed = _listed(findings)
+    for finding in listed:
         yield from terminal.wrapped(row_title(finding), "  ", "    ", style=finding.severity)
+    yield from _omitted_count_lines(len(findings) - len(listed), terminal)
 
 
-def _listed_findings(report: Report) -> list[Finding]:
-    return [*report.also_found[:MAX_OTHER_FINDINGS], *_further_outage_findings(report)]
-
-
-def _further_outage_findings(report: Report) -> list[Finding]:
-    """Return the findings beyond the first few that say why yet another resource is down."""
-    others, further_findings = report.also_found, []
-    first = filter(None, (report.verdict.finding, *others[:MAX_OTHER_FINDINGS]))
-    explained = {name for finding in first for name in finding.claim.outages}
-    for finding in others[MAX_OTHER_FINDINGS:]:
-        if not (finding.claim.is_cause_unknown or explained.issuperset(finding.claim.outages)):
+def _listed(findings: Sequence[Finding]) -> list[Finding]:
+    """Return the first few findings, and the later ones that say why yet another resource is down."""
+    listed, explained = [], set[str]()
+    for finding in findings:
+        if len(listed) < MAX_OTHER_FINDINGS or not explained.issuperset(finding.claim.outages):
             explained.update(finding.claim.outages)
-            further_findings.append(finding)
-    return further_findings[:MAX_FURTHER_OUTAGES]
+            listed.append(finding)
+    return listed[:MAX_OUTAGE_FINDINGS]
+
+
+def _omitted_count_lines(count: int, terminal: Terminal) -> Iterator[str]:
+    if count:
+        yield f"  ... {terminal.say.counted('{count} more finding', '{count} more findings', count)}"
 
 
 def _note_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield which logs are missing, and what could not be read."""
-    notes = unread_file_notes(report)
-    if report.verdict.finding:
-        gaps = (finding for finding in report.other_findings if finding.claim.topic is Topic.MISSING_DATA)
-        notes[:0] = [gap.title for gap in gaps if gap not in report.also_found and not gap.claim.repeats_caveat]
+    notes = [*report.answer.gaps, *unread_file_notes(report)]
     for text in notes[:MAX_NOTES]:
         yield from terminal.wrapped(text, "! ", "  ")
     if (more := len(notes) - MAX_NOTES) > 0:

@@ -9,8 +9,9 @@ from ha_report.results.finding import Aspect, Finding
 from ha_report.translation import Phrase
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts
-from reports.findings.remedy_steps import RemedyStep, StepCommand, group_under_headings, numbered_steps
-from reports.summary.summary_data import Summary, Verdict
+from reports.findings.remedy_steps import RemedyStep, StepCommand, group_under_headings
+from reports.summary.answer_data import Headline, Sequel
+from reports.summary.summary_data import Summary
 from reports.terminal.style import Terminal, display_width, padded
 from reports.text.control_characters import one_line
 from reports.text.formatting import clock_text, common_day
@@ -25,20 +26,23 @@ _PARAGRAPH_ASPECTS = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)  # their part
 
 
 def state_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
-    """Yield a line for each kind of trouble and for what was down, then the counts, then their time."""
-    for part in (*report.state_lines, *report.risk_lines):
+    """Yield a line for each kind of trouble and for what was down, the counts with their time, and warnings on data."""
+    for part in (*report.state_lines, *report.answer.risk_lines):
         if part.kind in STATE_LINE_STYLES:
             yield from terminal.wrapped(part.full_text, "", "  ", STATE_LINE_STYLES[part.kind])
     for part in report.state_lines:
         if part.kind == "plain" and part.label:
             yield from terminal.wrapped(part.full_text, "", "  ")
-    for kind in ("plain", "source"):
-        for part in report.state_lines:
-            if part.kind == kind and not part.label:
-                yield from terminal.wrapped(part.full_text, style="soft")
+    counts = [part.full_text for part in report.state_lines if part.kind in ("plain", "source") and not part.label]
+    yield from terminal.wrapped(Phrase.joined(counts, ", "), style="soft")
+    for part in report.state_lines:
+        if part.kind == "caveat":
+            yield from terminal.wrapped(part.full_text, style="soft")
+    for warning in report.answer.data_warnings:
+        yield from terminal.wrapped(warning, "", "  ", "error")
 
 
-def confidence_of(headline: Verdict, terminal: Terminal) -> str:
+def confidence_of(headline: Headline, terminal: Terminal) -> str:
     """Return the labels beside a headline; nothing if it claims no cause and is not a finding."""
     if headline.finding:
         return title_labels(headline.finding, terminal)
@@ -53,7 +57,7 @@ def title_labels(finding: Finding, terminal: Terminal) -> str:
     return "; ".join(labels)
 
 
-def headline_lines(headline: Verdict, terminal: Terminal) -> list[str]:
+def headline_lines(headline: Headline, terminal: Terminal) -> list[str]:
     """Return the headline, and how sure its cause is."""
     title, confidence = terminal.say.text(headline.sentence), confidence_of(headline, terminal)
     if confidence:
@@ -61,22 +65,17 @@ def headline_lines(headline: Verdict, terminal: Terminal) -> list[str]:
     return terminal.wrapped(title, style=headline.severity)
 
 
-def fault_lines(fault: Finding, groups: Sequence[LabelledParts], terminal: Terminal) -> Iterator[str]:
-    """Yield how an incident began, above the finding on what came of it.  The account has its impact."""
-    yield from terminal.wrapped(
-        f"{terminal.say.text(fault.title)} ({title_labels(fault, terminal)})", style=fault.severity
-    )
-    yield from labelled_lines(
-        [group for group in groups if group.aspect is not Aspect.IMPACT], terminal, "  ", title=fault.title
-    )
+def sequel_lines(sequel: Sequel, terminal: Terminal) -> list[str]:
+    """Return a further trouble of the incident, with how sure its cause is."""
+    finding = sequel.finding
+    text = terminal.say("{label}: {text}", label=sequel.label, text=finding.title)
+    return terminal.wrapped(f"{text} ({terminal.say(certainty_label(finding))})", style=finding.severity)
 
 
-def verdict_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
-    """Yield the headline, its explanation, what to do, and the proof."""
-    say, headline = terminal.say, report.verdict
-    if headline.fault:
-        yield from fault_lines(headline.fault, with_clues(labelled_parts(headline.fault), headline.fault), terminal)
-    yield from terminal.wrapped(headline.sequel if headline.fault else headline.sentence, style=headline.severity)
+def cause_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
+    """Yield the headline and its sequels, each with its whole explanation."""
+    say, headline = terminal.say, report.headline
+    yield from terminal.wrapped(headline.sentence, style=headline.severity)
     rule = say("rule {rule}", rule=headline.finding.rule) if headline.finding else ""
     yield from terminal.wrapped(", ".join(filter(None, [confidence_of(headline, terminal), rule])), style="soft")
     yield ""
@@ -84,12 +83,17 @@ def verdict_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
         yield from explanation_lines(headline.finding, terminal)
     elif headline.cause:
         yield from terminal.wrapped(headline.cause)
-    if finding := headline.finding or headline.reminder:
-        yield from plan_lines(numbered_steps(finding, report.node_names), terminal)
-    if headline.evidence:
+    for sequel in report.answer.sequels:
+        yield ""
+        yield from sequel_lines(sequel, terminal)
+        yield from explanation_lines(sequel.finding, terminal, "  ")
+
+
+def proof_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
+    """Yield all lines that prove the headline."""
+    if (headline := report.headline).evidence:
         proof = report.proof(headline.evidence)
-        heading = say("Proof") if headline.finding else say("Log lines about it")
-        yield from terminal.heading(heading)
+        yield from terminal.heading(terminal.say("Proof") if headline.finding else terminal.say("Log lines about it"))
         for line in (*proof.first, *proof.rest):
             yield from quoted_line(line, proof.highlighted_words, terminal)
 

@@ -8,11 +8,20 @@ from ha_report.translation import Phrase
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import MergedEvent, Report
 from reports.content.story_parts import shortened_story
-from reports.incident_list.account_rows import screen_rows
+from reports.findings.remedy_steps import numbered
+from reports.incident_list.account_rows import event_rows
 from reports.incident_list.entry_texts import all_recovery_rows
 from reports.summary.summary_data import FailureGroup
-from reports.terminal.finding import explanation_lines, state_lines, story_lines, title_labels, verdict_lines
-from reports.terminal.incident_lines import account_lines, other_incident_lines
+from reports.terminal.finding import (
+    cause_lines,
+    explanation_lines,
+    plan_lines,
+    proof_lines,
+    state_lines,
+    story_lines,
+    title_labels,
+)
+from reports.terminal.incident_lines import event_lines, other_incident_lines
 from reports.terminal.style import WIDTH, Terminal, padded
 from reports.text.formatting import (
     clock_text,
@@ -47,13 +56,14 @@ def lines(
 ) -> list[str]:
     """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters."""
     report, terminal = report.in_local_time, Terminal(colour, language_of(language), width)
-    told = report.told_incident
-    recovery_rows = all_recovery_rows(told) if told else ()
+    recovery_rows = all_recovery_rows(report.main_incident) if report.main_incident else ()
     return [
         *state_lines(report, terminal),
         "",
-        *verdict_lines(report, terminal),
-        *account_lines(screen_rows(report, told, report.verdict), recovery_rows, terminal),
+        *cause_lines(report, terminal),
+        *event_lines(event_rows(report), recovery_rows, terminal),
+        *plan_lines(numbered(report.answer.plan, report.node_names), terminal),
+        *proof_lines(report, terminal),
         *other_incident_lines(report, terminal),
         *timeline_section(report, terminal, encoding),
         *story_section(report, terminal),
@@ -121,9 +131,8 @@ def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> It
 def other_findings_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield title and cause of the other findings, and the titles of mere advice."""
     say = terminal.say
-    findings = [finding for finding in report.other_findings if not finding.claim.is_about_future]
-    if report.verdict.is_healthy and (already_shown := report.verdict.cause):
-        findings = [finding for finding in findings if finding.title not in already_shown]
+    above = {id(each) for each in (report.headline.reminder, *(sequel.finding for sequel in report.answer.sequels))}
+    findings = [each for each in report.other_findings if not each.claim.is_about_future and id(each) not in above]
     if findings:
         yield from terminal.heading(say("Also found"))
     for finding in findings[:MAX_ROWS]:
@@ -158,11 +167,11 @@ def key_events_section(report: Report, terminal: Terminal) -> Iterator[str]:
     if events:
         yield from terminal.heading(terminal.say("What happened ({zone})", zone=report.zone_name))
     for event in events:
-        yield from event_lines(event, report, terminal)
+        yield from log_event_lines(event, report, terminal)
     yield from omitted_count_lines(report.excerpt.total, MORE_EVENTS, terminal, shown=len(events))
 
 
-def event_lines(event: MergedEvent, report: Report, terminal: Terminal) -> Iterator[str]:
+def log_event_lines(event: MergedEvent, report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield one event, without the technical details after "|"."""
     row = event.row
     time = terminal.say.text(clock_text(row.time, common_day(report.window)))

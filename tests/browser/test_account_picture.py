@@ -90,7 +90,7 @@ def test_markup_in_a_link_stays_text(browser, tmp_path):
     markup = '"></template><img src=x>\u202e'
     with data_of(SOURCES["outage"]) as data:
         contents = report_on(data)
-    entry = contents.report.told_incident
+    entry = contents.report.main_incident
     links = tuple(
         link._replace(label=markup, title=markup, statement=link.statement._replace(text=markup))
         for link in entry.account

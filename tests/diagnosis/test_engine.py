@@ -11,10 +11,11 @@ from ha_report.cluster.operations.folded_failures import failures
 from ha_report.commands.show import show
 from ha_report.diagnosis import engine
 from ha_report.diagnosis.advice import CLEAN_UP, cleanup
-from ha_report.diagnosis.claims.graph import TESTS, cause_edges
 from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
 from ha_report.diagnosis.trace import trace_of
 from ha_report.facts.of_failures import failure_ids
+from ha_report.incidents.account.cause_tests import TESTS
+from ha_report.incidents.account.causes import with_causes
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Claim, Depth, Finding
@@ -268,7 +269,7 @@ def test_nearness_links_two_findings_only_if_their_incidents_cannot_decide(faile
     cause = PLAIN._replace(rule="disk-full", resource=None, claim=Claim(incidents=(1,)))
     claim = Claim(depth=Depth.FAILURE, incidents=incidents)
     effect = PLAIN._replace(rule="unexplained", time=NOON + timedelta(seconds=seconds), claim=claim)
-    assert bool([*cause_edges(data, {0: cause, 1: effect})]) == is_linked
+    assert (with_causes(data, {0: cause, 1: effect})[1].claim.caused_by == 0) == is_linked
 
 
 def test_a_claim_that_waits_for_a_failure_takes_the_cure_of_the_winning_claim(monkeypatch, failed):

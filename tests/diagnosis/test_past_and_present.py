@@ -138,11 +138,11 @@ def test_a_constraint_left_by_a_move_is_something_to_do(report_on):
     pin = '<rsc_location id="cli-prefer-web" rsc="web" node="red" score="INFINITY"/>'
     report = report_on(cib=cib(constraints=pin))
     assert report.state_lines[0].full_text == "Nothing is down"
-    assert report.verdict.reminder.resource == "web"
+    assert report.headline.reminder.resource == "web"
 
 
 def test_a_node_in_maintenance_is_not_in_standby_and_nobody_watches_its_resources(report_on):
     mode = '<instance_attributes id="a"><nvpair id="m" name="maintenance" value="on"/></instance_attributes>'
     report = report_on(cib=cib(attributes=mode))
     assert report.state_lines[0].full_text == "Nothing is reported down"
-    assert "(red in maintenance)" in report.verdict.sentence
+    assert "(red in maintenance)" in report.headline.sentence

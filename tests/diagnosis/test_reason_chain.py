@@ -2,7 +2,6 @@
 
 import pytest
 
-from ha_report.content.answer.remaining_risks import other_causes
 from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
@@ -72,23 +71,23 @@ ROOTS = {
 def test_show_and_why_name_the_root_and_the_steps_work_on_it(report, root):
     text, step = ROOTS[root]
     summary, why = report(text)
-    assert root in summary.verdict.sentence
-    assert len(summary.verdict.sentence) <= 140
+    assert root in summary.headline.sentence
+    assert len(summary.headline.sentence) <= 140
     assert root in why
-    assert step in " ".join(summary.verdict.finding.remedy)
-    assert "app" in summary.verdict.finding.claim.outages
+    assert step in " ".join(summary.headline.finding.remedy)
+    assert "app" in summary.headline.finding.claim.outages
 
 
 def test_a_ticket_leads_to_the_majority_that_booth_lost(report):
     summary, why = report(with_ticket('granted="false" owner="0"'), messages=MAJORITY_LOST)
-    assert "majority" in summary.verdict.sentence
+    assert "majority" in summary.headline.sentence
     assert "majority" in why
-    assert "--grant" not in " ".join(summary.verdict.finding.remedy)
+    assert "--grant" not in " ".join(summary.headline.finding.remedy)
 
 
 def test_lost_quorum_leads_to_the_missing_votes(report):
     summary, why = report(cib(states=[state("node02", OFFLINE), state("node03", OFFLINE)], quorum="0"))
-    assert "no quorum without node02 and node03" in summary.verdict.sentence
+    assert "no quorum without node02 and node03" in summary.headline.sentence
     assert "no vote from node02" in why
 
 
@@ -119,10 +118,8 @@ def test_two_outages_have_two_causes_beside_what_still_runs(report):
     summary, _ = report(
         cib(APP + primitive("db") + primitive("mail"), below("ready") + NEEDS_TICKET.replace("app", "db"), states)
     )
-    assert {
-        finding.resource for finding in (summary.verdict.finding, *other_causes(summary.findings, summary.verdict))
-    } == {"app", "db"}
-    assert [part.full_text for part in summary.risk_lines] == ["Still running: mail"]
+    assert {finding.resource for finding in summary.answer.findings} == {"app", "db"}
+    assert [part.full_text for part in summary.answer.risk_lines] == ["Still running: mail"]
 
 
 def test_a_promoted_instance_alone_has_no_replica(report):
@@ -130,13 +127,13 @@ def test_a_promoted_instance_alone_has_no_replica(report):
         "Full List of Resources:\n  * Clone Set: dbs [db] (promotable):\n    * Promoted: [ a ]\n    * Stopped: [ b ]\n"
     )
     summary, _ = report("", status=status)
-    assert "No replica to take over: db" in [part.full_text for part in summary.risk_lines]
+    assert "No replica to take over: db" in [part.full_text for part in summary.answer.risk_lines]
 
 
 def test_bad_health_of_a_spare_is_told_although_nothing_is_down(report):
     states = [state("node01", ONLINE, started("app")), state("node02", ONLINE, **RED)]
     summary, _ = report(cib(states=states, node_health_strategy="migrate-on-red"))
-    assert summary.verdict.sentence.startswith("Bad health keeps resources off node02")
+    assert summary.headline.sentence.startswith("Bad health keeps resources off node02")
 
 
 @pytest.mark.parametrize(("task", "words"), [("promote", "No replica of app"), ("start", "No instance of app")])
@@ -146,5 +143,5 @@ def test_negative_promotion_scores_are_named(report, task, words):
     )
     states = [first, *everywhere(started("app"), **{"master-app": -5})[1:]]
     summary, _ = report(cib(f'<clone id="apps">{settings({"promotable": "true"})}{APP}</clone>', states=states))
-    assert summary.verdict.sentence.startswith(words)
-    assert "promotion score is -5" in summary.verdict.sentence
+    assert summary.headline.sentence.startswith(words)
+    assert "promotion score is -5" in summary.headline.sentence

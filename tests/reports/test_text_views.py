@@ -8,7 +8,7 @@ import pytest
 from ha_report.cluster.model.core import InputFile, NodeState, ResourceState
 from ha_report.content.build_report import build_report
 from ha_report.diagnosis.advice.command_type import Command
-from reports.findings.remedy_steps import remedy_and_verification_steps, remedy_steps
+from reports.findings.remedy_steps import numbered_steps, remedy_steps
 from reports.markdown import ticket
 from reports.markdown.escaping import MarkdownSection, code_block, shortened
 from reports.markdown.finding import take_new_sentences
@@ -136,5 +136,5 @@ def test_only_commands_of_crm_and_pcs_that_stand_together_are_alternatives():
 def test_a_command_that_verifies_runs_where_it_ran_in_the_remedy_unless_it_names_a_node():
     route, link = Command("ip route"), Command("ip link", node="node01")
     finding = NO_ROUTE._replace(node=None, remedy=("Look at node02:", route), verify=(route, link))
-    _, [step] = remedy_and_verification_steps(finding, ("node01", "node02"))
+    _, step = numbered_steps(finding, ("node01", "node02"))
     assert [command.machine for command in step.commands] == ["on node02", "on node01"]

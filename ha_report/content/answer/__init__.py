@@ -1,1 +1,1 @@
-"""Chooses the state lines and the headline."""
+"""Builds the one answer that all outputs show.  Start at `choose_subject` and `answer_on`."""

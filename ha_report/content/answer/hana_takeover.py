@@ -9,7 +9,7 @@ from ha_report.copies.states import copy_at
 from ha_report.history.last_state import resource_location
 from ha_report.translation import Phrase
 from ha_report.vendors.hana_replication import PRIMARY, HanaSite, active_primary, hana_databases, sites_at
-from reports.summary.summary_data import StateLine
+from reports.summary.answer_data import StateLine
 
 
 def takeover_lines(data: ClusterData, without_replica: Collection[str]) -> dict[str, StateLine]:

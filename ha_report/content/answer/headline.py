@@ -1,81 +1,77 @@
-"""Chooses the headline of the report: what failed, where and why, or that no failure was found."""
+"""Words the headline on the chosen subject: the fault of its account, and the later troubles that are not over."""
 
-from collections.abc import Sequence
-from datetime import timedelta
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.time_tolerances import LONG_AGO
-from ha_report.content.answer.healthy_headline import (
-    fail_count_sentences,
-    no_failure_verdict,
-    snapshot_problem_sentences,
-)
-from ha_report.history.last_state import is_node_up
-from ha_report.history.service_state_model import ServiceState
-from ha_report.incidents.story.outdated import is_outdated
-from ha_report.results.finding import Depth, Finding, Topic
-from ha_report.times import instant
-from reports.summary.summary_data import FailureGroup, Verdict
+from ha_report.cluster.event_lookups import quotes
+from ha_report.content.answer.subject import Subject
+from ha_report.facts.effects import OUTAGES
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.fault import explanatory_findings, fault_finding, is_about_fault, root_of
+from ha_report.incidents.account.model import IncidentAccount, LinkRole
+from ha_report.incidents.course import course_of
+from ha_report.results.finding import Depth, Finding
+from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
+from ha_report.wording.statements import Statement
+from reports.summary.answer_data import Headline, Sequel
 
 
-def verdict_of(
-    data: ClusterData,
-    findings: Sequence[Finding],
-    failure_groups: Sequence[FailureGroup],
-    state: ServiceState,
-) -> Verdict:
-    """Return the first finding as the verdict, unless it is only advice, old, or a remark on a healthy cluster."""
-    outdated = [finding for finding in findings if is_outdated(data, finding)]
-    recent = [finding for finding in findings if finding not in outdated]
-    if any(finding.severity == "error" for finding in recent):
-        return finding_verdict(recent[0])
-    old_records = [finding for finding in recent if finding.claim.topic == Topic.OLD_RECORD]
-    explained = {(finding.resource, finding.node) for finding in (*old_records, *outdated)}
-    current = [group for group in failure_groups if (group.first.resource, group.first.node) not in explained]
-    if current:
-        from ha_report.content.answer.unexplained_headline import failures_verdict  # noqa: PLC0415 - a rule nearly always has a finding
-
-        return failures_verdict(data, current)
-    problems = [*snapshot_problem_sentences(data), *fail_count_sentences(data, explained)]
-    no_failure = no_failure_verdict(data, recent, state, problems)
-    if not recent or recent[0].claim.depth == Depth.ADVICE:
-        return no_failure
-    first = recent[0]
-    is_node_down = first.node in {node.name for node in state.members.down}
-    is_noteworthy = not (no_failure.is_healthy or problems or is_old_notice(data, first))
-    status_lists_old_failure = failure_groups and any(finding.claim.over_us is None for finding in old_records)
-    makes_headline = first.severity == "warning" or is_node_down or is_noteworthy or status_lists_old_failure
-    return finding_verdict(first) if makes_headline else no_failure
+def finding_on_fault(data: ClusterData, subject: Subject) -> Finding | None:
+    """Return the finding that is the headline of a subject."""
+    if subject.incident:
+        return fault_finding(data, subject.incident, subject.findings)
+    return next(iter(subject.findings), None)
 
 
-def is_old_notice(data: ClusterData, finding: Finding) -> bool:
-    """Return whether a finding is a mere notice on a node that is up, from long before the end of the files."""
-    end_us = data.window_us[1]
-    if finding.severity != "notice" or finding.time is None or end_us is None:
-        return False
-    if not finding.node or not is_node_up(data, finding.node):
-        return False
-    return instant(end_us) - finding.time > timedelta(microseconds=LONG_AGO)
+def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
+    """Return the headline of a subject; None if there is no subject."""
+    if finding := finding_on_fault(data, subject):
+        confidence = None if finding.claim.lacks_cause else finding.confidence
+        return Headline(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
+    if subject.incident is None:
+        return None
+    opening = opening_statement(account_of(data, subject.incident, (), course_of(data, subject.incident)))
+    return Headline(opening.text, "error", None, None, None, quotes(data, opening.sources))
 
 
-def finding_verdict(finding: Finding) -> Verdict:
-    """Return a finding as the verdict."""
-    confidence = None if finding.claim.lacks_cause else finding.confidence
-    return Verdict(
-        sentence=finding.title,
-        severity=finding.severity,
-        confidence=confidence,
-        cause=finding.cause,
-        finding=finding,
-        evidence=finding.evidence,
-    )
+def opening_statement(account: IncidentAccount) -> Statement:
+    """Return the fault; if nothing failed, with what cost the quorum or left the service with nowhere to run."""
+    fault, course = account.fault.link, account.course
+    if fault.kind in OUTAGES and course.obstacles:
+        last = course.obstacles[-1]
+        return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
+    stopped = [link.node for link in account.links if link.role is LinkRole.TRIGGER and link.node]
+    if fault.kind is FactKind.NO_QUORUM and stopped:
+        text = Phrase(
+            "{what} after the cluster was stopped on {nodes}", what=fault.statement.text, nodes=listed(stopped)
+        )
+        return fault.statement._replace(text=text)
+    return fault.statement
 
 
-def older_failures(data: ClusterData, findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding, ...]:
-    """Return the failures from before the logs, which only a status output or the CIB still records."""
-    by_resource_and_node: dict[tuple[str | None, str | None], Finding] = {}  # one for each resource and node
-    for finding in findings:
-        is_failure = finding.severity == "error" or finding.claim.topic == Topic.OLD_RECORD
-        if is_failure and finding is not verdict.finding and is_outdated(data, finding):
-            by_resource_and_node.setdefault((finding.resource, finding.node), finding)
-    return tuple(by_resource_and_node.values())
+def sequels_of(data: ClusterData, subject: Subject, fault: Finding | None) -> Iterator[Sequel]:
+    """Yield the other troubles of an incident that are not over, first those that keep a service down."""
+    if subject.incident is None:
+        return
+    explained = set(fault.claim.outages) if fault else set()
+    for finding in _unresolved(subject.findings, fault):
+        explains_more = not explained.issuperset(finding.claim.outages)
+        explained.update(finding.claim.outages)
+        if not is_about_fault(data, subject.incident, finding):
+            yield Sequel(Phrase("Still in the way") if finding.claim.outages else Phrase("Then"), finding)
+        elif explains_more and root_of(finding, subject.findings) is not fault:  # else it retells the headline
+            yield Sequel(Phrase("Also"), finding)
+
+
+def _unresolved(findings: Sequence[Finding], fault: Finding | None) -> list[Finding]:
+    lasting = (each for each in explanatory_findings(findings) if each.claim.over_us is None and each is not fault)
+    return sorted(filter(_needs_attention, lasting), key=lambda finding: not finding.claim.outages)
+
+
+def _needs_attention(finding: Finding) -> bool:
+    claim = finding.claim
+    if claim.outages or claim.lacks_redundancy or claim.is_live_warning:
+        return True
+    return finding.severity == "error" and claim.depth < Depth.QUOTATION

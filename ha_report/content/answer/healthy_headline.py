@@ -8,19 +8,19 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.nodes.drbd_status import devices_in_sync
-from ha_report.content.answer.state_lines import count_lines
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import stopped_everywhere
 from ha_report.history.periods import history_of
 from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.unseen_time import covered_period
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.results.finding import Aspect, Finding, Topic
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import labelled_parts
-from reports.summary.summary_data import Verdict
+from reports.summary.answer_data import Headline
 from reports.text.formatting import list_text, window_text
 
 COVERAGE_CAVEAT = Phrase("There may be failures that these files do not cover.")
@@ -33,13 +33,14 @@ NO_CLUSTER = ("No cluster data found in {count} file", "No cluster data found in
 _NO_MESSAGES = Phrase("The files contain no cluster messages.")
 
 
-def no_failure_verdict(
-    data: ClusterData, findings: Sequence[Finding], state: ServiceState, problems: Sequence[str]
-) -> Verdict:
-    """Return the verdict that no failure was found; `problems` are sentences on signs of trouble nonetheless."""
+def no_failure_headline(
+    data: ClusterData, findings: Sequence[Finding], all_findings: Sequence[Finding], state: ServiceState
+) -> Headline:
+    """Return the headline if there is no subject.  `findings` are those of `all_findings` that were considered."""
     files_read = [entry for entry in data.inputs if not entry.skipped]
+    problems = signs_of_trouble(data, all_findings)
     if not problems and is_healthy(state, findings):
-        return healthy_verdict(data, findings, files_read, state)
+        return _healthy_headline(data, findings, files_read, state)
     has_cluster_data = data.event_rows or any(snapshot.nodes or snapshot.resources for snapshot in data.snapshots)
     templates = NO_FAILURE if has_cluster_data else NO_CLUSTER
     sentence = Phrase.counted(*templates, len(files_read))
@@ -68,7 +69,13 @@ def no_failure_verdict(
         ]
     )
     severity = "warning" if is_doubtful else "notice"
-    return Verdict(sentence, severity, None, cause, None)
+    return Headline(sentence, severity, None, cause, None)
+
+
+def signs_of_trouble(data: ClusterData, findings: Sequence[Finding]) -> list[str]:
+    """Return sentences on what a status shows to be wrong, although no finding is about it."""
+    explained = {(finding.resource, finding.node) for finding in findings}
+    return [*snapshot_problem_sentences(data), *fail_count_sentences(data, explained)]
 
 
 def _severity_counts(data: ClusterData) -> Counter[str]:
@@ -88,49 +95,34 @@ def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
     )
 
 
-def healthy_verdict(
+def _healthy_headline(
     data: ClusterData, findings: Sequence[Finding], files_read: Sequence[InputFile], state: ServiceState
-) -> Verdict:
-    """Return how many nodes and resources are up, then what an administrator changed, such as a node in standby."""
-    counts: str = Phrase.joined([part.full_text for part in count_lines(data, state) if part.label is None], ", ")
+) -> Headline:
+    """Return that nothing failed, and what an administrator changed, such as a node in standby."""
     changes = [
         finding for finding in findings if not finding.claim.is_about_future and finding.claim.topic != Topic.OLD_RECORD
     ]
-    sentence, coverage = counts, list(coverage_sentences(data, files_read))
-    if not _has_past_failure(data, findings):
-        sentence = _nothing_failed_sentence(data, counts)
-        coverage = [text for text in coverage if text is not _NO_MESSAGES or has_logs(data)]  # the sentence says so
-    cause = Phrase.joined(
-        [
-            *(
-                Phrase("{title}. {cause}", title=finding.title, cause=_short_explanation(finding))
-                for finding in changes[:1]
-            ),
-            *disabled_sentences(data),
-            *coverage,
-        ]
-    )
+    coverage = [text for text in coverage_sentences(data, files_read) if text is not _NO_MESSAGES or has_logs(data)]
+    sentence = _nothing_failed_sentence(data, findings)
+    settings = (Phrase("{title}. {cause}", title=each.title, cause=_short_explanation(each)) for each in changes[:1])
+    cause = Phrase.joined([*settings, *coverage])
     held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
     standby_findings = (finding for finding in held if finding.node in state.members.standby)
     service_findings = (
         finding for finding in held if finding.resource and not history_of(data).disabled_or_removed(finding.resource)
     )
     reminder = next(chain(standby_findings, service_findings), None)
-    return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
+    return Headline(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
 
 
-def _has_past_failure(data: ClusterData, findings: Sequence[Finding]) -> bool:
-    """Say whether a probe failed and was repaired, or a fencing failed."""
+def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> str:
     was_repaired = any(finding.claim.topic == Topic.OLD_RECORD and finding.claim.over_us for finding in findings)
-    return was_repaired or bool(facts_of(data, FactKind.FENCING_FAILED))
-
-
-def _nothing_failed_sentence(data: ClusterData, counts: str) -> str:
+    troubles = (fact for incident in incidents_of(data) for fact in incident.troubles)
+    if was_repaired or any(troubles) or facts_of(data, FactKind.FENCING_FAILED):
+        return Phrase("The cluster reports no problem now")
     if has_logs(data):
-        return Phrase("{counts}; nothing failed in this period", counts=counts)
-    return Phrase(
-        "{counts}; no failure is listed, but the files have no cluster messages from this period", counts=counts
-    )
+        return Phrase("Nothing failed in this period")
+    return Phrase("No failure is listed, but the files have no cluster messages from this period")
 
 
 def _short_explanation(finding: Finding) -> str:

@@ -12,17 +12,17 @@ from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
 from ha_report.wording.resource_sentences import how_often
 from ha_report.wording.times import for_how_long, time_formatter
-from reports.summary.summary_data import StateLine
+from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
 
 def recovered_lines(data: ClusterData, told: Incident | None, *, is_healthy: bool) -> Iterator[StateLine]:
-    """Yield the past outages of the incident that the report tells; without one, those of the whole period."""
+    """Yield the past outages of the incident that the report tells; without one, those in which nothing failed."""
     if told:
         yield from _lines(data, Phrase("Was down"), [told])
         return
     label = Phrase("Interrupted") if is_healthy else Phrase("Was down")
-    yield from _lines(data, label, incidents_of(data))
+    yield from _lines(data, label, [incident for incident in incidents_of(data) if not incident.troubles])
     yield from _lines(data, Phrase("Interrupted on request"), planned_work_of(data))
 
 

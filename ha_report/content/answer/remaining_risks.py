@@ -1,6 +1,6 @@
 """Builds the extra lines of the first screen: what still runs, which redundancy is lost, and further causes."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
@@ -19,13 +19,10 @@ from ha_report.history.last_state import resource_location
 from ha_report.history.service_state import impaired_resources
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
 from ha_report.wording.copy_sentences import gap_clause
-from reports.summary.summary_data import StateLine, Verdict
+from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
-
-MAX_OTHER_CAUSES = 2
 
 
 def remaining_risk_lines(data: ClusterData, state: ServiceState, told: Incident | None) -> tuple[StateLine, ...]:
@@ -38,17 +35,6 @@ def remaining_risk_lines(data: ClusterData, state: ServiceState, told: Incident 
         *(tuple(_replica_risk_lines(data)) or _drbd_risk_lines(state)),
         *_quorum_risk_lines(data),
     )
-
-
-def other_causes(findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding, ...]:
-    """Return the first finding on each outage that the headline does not explain."""
-    explained = set(verdict.finding.claim.outages) if verdict.finding else set()
-    causes = []
-    for finding in findings:
-        if not explained.issuperset(finding.claim.outages):
-            explained.update(finding.claim.outages)
-            causes.append(finding)
-    return tuple(causes[:MAX_OTHER_CAUSES])
 
 
 def resources_without_replica(data: ClusterData) -> list[str]:
@@ -131,13 +117,3 @@ def _quorum_risk_lines(data: ClusterData) -> Iterator[StateLine]:
         if votes and expected and votes < expected and votes == expected // 2 + 1:
             text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))
             yield StateLine("doubtful", Phrase("Quorum at risk"), text)
-
-
-def pressing_findings(findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding, ...]:
-    """Return the other findings for the first screen: ongoing errors, or all except advice if no finding leads."""
-    if verdict.finding is None and not verdict.is_healthy:
-        return tuple(finding for finding in findings if not finding.claim.is_about_future)
-    causes = other_causes(findings, verdict)
-    listed = set(map(id, (verdict.finding, *causes)))
-    errors = (finding for finding in findings if finding.severity == "error" and finding.claim.over_us is None)
-    return (*causes, *(finding for finding in errors if id(finding) not in listed))

@@ -25,7 +25,8 @@ from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import duration_text
 from ha_report.wording.times import common_since_phrase, since_phrase, time_formatter
-from reports.summary.summary_data import CERTAIN_TROUBLES, StateLine, is_state_unknown
+from reports.summary.answer_data import StateLine
+from reports.summary.summary_data import CERTAIN_TROUBLES, is_state_unknown
 from reports.text.formatting import list_text
 
 LABELS = {
@@ -57,26 +58,18 @@ def state_lines_of(
     is_sure: bool = True,
     told: Incident | None = None,
     has_logs: bool = True,
-    has_reminder: bool = False,
 ) -> tuple[StateLine, ...]:
     """Return the state lines, the most severe first.
 
-    A healthy cluster gets no counts, as its headline has them.  `is_sure` is false if the headline reports an error of
-    a service that the cluster considers healthy.
+    `is_sure` is false if the headline reports an error of a service that the cluster considers healthy.
     """
-    if is_healthy:
-        needs_no_action = not (has_reminder or state.members.standby)
-        text = Phrase("Nothing is down, nothing to do") if needs_no_action else nothing_down_text(state, is_sure=True)
-        nothing = StateLine("good", text, None, _running_fact_ids(data))
-        interrupted = recovered_lines(data, told, is_healthy=True)
-        return (nothing, *disabled_lines(data, state), *interrupted, *as_of_lines(data, state))
     lines = [
         *outage_lines(data, state.outages),
         *node_lines(data, state.members.down),
         *degraded_lines(data, state),
         *overall_lines(data, state, is_sure=is_sure),
         *count_lines(data, state),
-        *recovered_lines(data, told, is_healthy=False),
+        *recovered_lines(data, told, is_healthy=is_healthy),
     ]
     may_have_failed = has_failures or state.has_trouble or _unread_resources_text(data)
     if not (may_have_failed or facts_of(data, FactKind.FENCING_FAILED)):
@@ -190,13 +183,13 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
         daemons = [Phrase("{program} on {node}", program=program, node=node) for program, node in state.failing_daemons]
         yield StateLine("doubtful", Phrase("Still reporting errors"), list_text(daemons))
     if state.has_trouble:
+        if state.hidden:
+            yield StateLine("doubtful", Phrase("Also not running"), _hidden_text(state))
         return
     if is_state_unknown(state):
         yield StateLine("doubtful", UNKNOWN_STATE, _unread_resources_text(data))
     elif state.hidden:
-        text = Phrase.counted("{count} resource that the status does not name",
-                              "{count} resources that the status does not name", state.hidden)  # fmt: skip
-        yield StateLine("doubtful", LABELS["down"], text)
+        yield StateLine("doubtful", LABELS["down"], _hidden_text(state))
     elif state.fence_devices_down:
         yield _stopped_line(data, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
@@ -204,6 +197,14 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
     else:
         yield StateLine("good", nothing_down_text(state, is_sure=is_sure), None, _running_fact_ids(data))
+
+
+def _hidden_text(state: ServiceState) -> str:
+    return Phrase.counted(
+        "{count} resource that the status does not name",
+        "{count} resources that the status does not name",
+        state.hidden,
+    )
 
 
 def _unread_resources_text(data: ClusterData) -> str | None:
@@ -233,7 +234,7 @@ def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
             text = Phrase("{count} of {all} resources known to be running", **resources)
         else:
             text = Phrase("{count} of {all} resources running", **resources)
-        if not (members.is_split or _unread_resources_text(data)):
+        if not (members.is_split or state.hidden or _unread_resources_text(data)):
             yield StateLine("plain", None, text, _running_fact_ids(data))
     yield from disabled_lines(data, state)
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.content.answer.told_incident import leading_finding, opening_statement
+from ha_report.content.answer.headline import opening_statement
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import FactKind, ids_of
@@ -43,8 +43,9 @@ def incident_entries(
         has_course = is_told or not incident.troubles or (latest is None and age < MAX_COURSES)
         course = course_of(data, incident) if has_course else RecoveryCourse()
         own_findings = by_number.get(incident.number, ())
-        entry = _incident_entry(data, incident, account_of(data, incident, own_findings, course))
-        entry = entry._replace(finding=positions.get(id(leading_finding(own_findings))))
+        account = account_of(data, incident, own_findings, course)
+        leading = next((finding for _, finding in account.explained_links if finding), None)
+        entry = _incident_entry(data, incident, account)._replace(finding=positions.get(id(leading)))
         if is_told:
             entry = entry._replace(other_courses=other_courses_of(data, incident))
         entries.append(entry)
@@ -85,7 +86,7 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
     """Shorten an account to its fault, and the first setback that has a cause of its own."""
     fault = account.fault.finding
     later = (finding for link, finding in account.later_causes if link.role is not LinkRole.AFTERMATH)
-    setback = next((each for each in later if _gives_reason(each) and not (fault and each.title == fault.title)), None)
+    setback = next(filter(_gives_reason, later), None)
     title = fault.title if fault else opening_statement(account).text
     return _entry(data, incident, account, title)._replace(
         proof=tuple(line for finding in (fault, setback) if finding for line in finding.evidence),

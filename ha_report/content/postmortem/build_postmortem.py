@@ -17,7 +17,7 @@ from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_down_now
 from ha_report.incidents.account.commands import constraint_of
-from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.account.model import LinkRole, main_links
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
@@ -28,7 +28,7 @@ from ha_report.wording.statements import (
 )
 from ha_report.wording.times import time_formatter
 from reports.content.report_data import Postmortem, PostmortemBlock, Report
-from reports.incident_list.account_rows import MAX_LINKS, account_row, main_links
+from reports.incident_list.account_rows import MAX_LINKS, account_row
 from reports.incident_list.entry_texts import phase_texts
 
 UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")
@@ -55,7 +55,7 @@ _GLOSSARY = {
 def postmortem_of(data: ClusterData, report: Report) -> Postmortem:
     """Return the postmortem of the incident that the headline of the report is about."""
     scope = scope_of(data, report)
-    if report.verdict.severity != "error" and not (report.state.has_trouble or report.verdict.finding):
+    if report.headline.severity != "error" and not (report.state.has_trouble or report.headline.finding):
         title, sections = _title(scope, None), _quiet_sections(scope)
     else:
         title, sections = _title(scope, scope.onset_us), _incident_sections(scope)
@@ -65,7 +65,7 @@ def postmortem_of(data: ClusterData, report: Report) -> Postmortem:
 
 def _quiet_sections(scope: PostmortemScope) -> dict[str, tuple[PostmortemBlock, ...]]:
     return {
-        Phrase("Summary"): paragraph([as_sentence(scope.report.verdict.sentence), *_as_of_sentence(scope)]),
+        Phrase("Summary"): paragraph([as_sentence(scope.report.headline.sentence), *_as_of_sentence(scope)]),
         Phrase("Planned work"): bullets(impact.planned_interruptions(scope)),
     }
 
@@ -96,7 +96,7 @@ def _title(scope: PostmortemScope, onset_us: int | None) -> str:
 def _summary_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
     """Yield what went wrong first, how long service was interrupted, and whether it is over."""
     state = scope.report.state
-    yield scope.account.fault.link.statement if scope.incident else as_sentence(scope.report.verdict.sentence)
+    yield scope.account.fault.link.statement if scope.incident else as_sentence(scope.report.headline.sentence)
     if interruption := impact.interruption_statement(scope):
         yield interruption
     elif state.outages and not (scope.incident and scope.incident.end_us):

@@ -39,9 +39,7 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
         if link.kind is None or has_cause(finding) or finding.basis is Basis.QUOTED or finding.open_question
     ]
     if finding := scope.finding:
-        origin = finding if finding.claim.caused_by is None else scope.report.findings[finding.claim.caused_by]
-        yield from _fault_blocks(scope, origin)
-        later = [(link, other) for link, other in later if other is not origin]
+        yield from _fault_blocks(scope, finding)
     elif scope.incident and not scope.incident.troubles and scope.course.obstacles:
         yield from paragraph([Phrase("No server was allowed to run the service.")])
     elif not _was_quorum_given_up(scope):

@@ -31,7 +31,7 @@ class PostmortemScope(NamedTuple):
     def finding(self) -> Finding | None:
         """The finding on the fault."""
         if self.incident is None:
-            return self.report.verdict.finding
+            return self.report.headline.finding
         return self.account.fault.finding
 
     @property
@@ -44,7 +44,7 @@ class PostmortemScope(NamedTuple):
 
 def scope_of(data: ClusterData, report: Report) -> PostmortemScope:
     """Return the scope for the incident that a report tells."""
-    entry = report.told_incident
+    entry = report.main_incident
     if entry is None or entry.number is None:
         return PostmortemScope(data, report)
     incident = incidents_of(data)[entry.number - 1]

@@ -1,7 +1,11 @@
 """Checks that the node of the primary wins when two nodes try to fence each other."""
 
 import re
+from collections.abc import Iterator
 
+from ha_report.translation import Phrase
+from ha_report.diagnosis.advice import set_default
+from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
     is_promotable,
@@ -67,7 +71,7 @@ def _check_fence_race(data: ClusterData) -> Verdicts:
 def _violation(data: ClusterData, primary: ConfiguredResource, lead_ms: int, priority_ms: int) -> Violation:
     steps: list[str] = []
     if priority_ms <= lead_ms:
-        steps += set_property(data, PRIORITY_DELAY, f"{max(2 * lead_ms // 1000, _SHORTEST_PRIORITY_DELAY_S)}s")
+        steps += set_property(data, PRIORITY_DELAY, _priority_delay(lead_ms))
     if not score_of(meta_of(data, primary, "priority")[0]):
         steps += set_meta(data, primary.id, "priority", "100")
     if not priority_ms:
@@ -103,3 +107,22 @@ def _delay_range_ms(data: ClusterData, node: str) -> tuple[int, int]:
         of_agent = milliseconds(device.parameters.get("delay"))
         ranges.append((of_agent + min(milliseconds(base), longest), of_agent + longest))
     return max(ranges)
+
+
+def delay_advice(data: ClusterData) -> Iterator[str]:
+    """Yield the steps that let one node win a fence race, or let the right one win; nothing if a delay sees to that."""
+    undecided = [each for each in fencing.check_fence_delay(data) if isinstance(each, Violation)]
+    if undecided:
+        yield Phrase("Add a random delay, so that the nodes cannot fence each other at the same moment:")
+        yield from undecided[0].steps
+    elif has_pacemaker(data, 2, 0, 4) and is_configuration_complete(data) and not has_priorities(data):
+        lead_ms = max((_delay_range_ms(data, node)[1] for node in full_nodes(data)), default=0)
+        yield Phrase("To let the node with the most resources win the next race, delay its fencing:")
+        if milliseconds(properties_of(data).get(PRIORITY_DELAY)) <= lead_ms:
+            yield from set_property(data, PRIORITY_DELAY, _priority_delay(lead_ms))
+        yield from set_default(data, "priority", "1")
+
+
+def _priority_delay(lead_ms: int) -> str:
+    """Return a delay that outweighs those of the fence devices."""
+    return f"{max(2 * lead_ms // 1000, _SHORTEST_PRIORITY_DELAY_S)}s"

@@ -1,4 +1,4 @@
-"""Ranks the claims (the rules' findings). Every output leads with the top-ranked claim."""
+"""Orders the list of findings: what is wrong now comes first.  The headline is chosen in content/answer/subject.py."""
 
 from bisect import bisect_right
 from collections.abc import Collection, Mapping
@@ -34,10 +34,8 @@ from ha_report.incidents.claim_subjects import (
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.knowledge.confidence import finding_rank
-from ha_report.results.finding import Basis, Depth, Finding, Topic
+from ha_report.results.finding import SEVERITIES, Basis, Depth, Finding, Topic
 from ha_report.times import microseconds
-
-SEVERITIES = ("error", "warning", "notice")
 
 
 class Urgency(IntEnum):

@@ -4,13 +4,16 @@ from collections.abc import Sequence
 from itertools import islice, takewhile
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ROUNDING, SETTLED
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset
 from ha_report.history.time_bounds import is_later
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.knowledge.confidence import rank_of
+from ha_report.results.finding import SEVERITIES, Basis, Depth, Finding, Topic
+from ha_report.times import microseconds
 
 _LOSSES_OF_CONTACT = (
     FactKind.LINK_DOWN, FactKind.PING_LOST, FactKind.HUNG, FactKind.DAEMON_DIED, FactKind.SPLIT, FactKind.ABSENT,
@@ -65,20 +68,42 @@ def _is_sign_of(first: Fact, fact: Fact) -> bool:
     )
 
 
-def telling_findings(findings: Sequence[Finding]) -> list[Finding]:
-    """Return those of an incident's findings that say what happened, the errors first."""
-    telling = [
+def explanatory_findings(findings: Sequence[Finding]) -> list[Finding]:
+    """Return those of an incident's findings that say what happened, the best first.  Their ranks play no part."""
+    explanatory = [
         finding
         for finding in findings
         if finding.severity == "error" or finding.claim.depth < Depth.QUOTATION
         if not finding.claim.is_about_future and finding.claim.topic is not Topic.MISSING_DATA
     ]
-    return sorted(telling, key=lambda finding: finding.severity != "error")
+    return sorted(explanatory, key=_weakness)
+
+
+def _weakness(finding: Finding) -> tuple[int, ...]:
+    """Prefer an error, then what keeps a service down, then the surer cause, and then the earlier trouble."""
+    return (
+        SEVERITIES.index(finding.severity),
+        not finding.claim.outages,
+        finding.claim.depth is Depth.QUOTATION,
+        finding.basis is Basis.NONE,
+        rank_of(finding.confidence),
+        microseconds(finding.time) if finding.time else END_OF_TIME,
+        finding.claim.number or 0,
+    )
 
 
 def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Finding | None:
-    """Return the best of an incident's findings that explains how it began."""
-    return next((each for each in telling_findings(findings) if is_about_fault(data, incident, each)), None)
+    """Return the best of an incident's findings that explains how it began, or else the finding that caused that."""
+    fault = next((each for each in explanatory_findings(findings) if is_about_fault(data, incident, each)), None)
+    return fault and root_of(fault, findings)
+
+
+def root_of(finding: Finding, findings: Sequence[Finding]) -> Finding:
+    """Follow the links from a finding to its cause, until one is certain of its own."""
+    untried = {each.claim.number: each for each in findings if each is not finding and each.claim.number is not None}
+    while finding.claim.caused_by in untried and not finding.is_cause_certain:
+        finding = untried.pop(finding.claim.caused_by)
+    return finding
 
 
 def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> bool:

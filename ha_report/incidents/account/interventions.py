@@ -18,7 +18,7 @@ from ha_report.incidents.account.commands import (
     joining_command,
     leaving_command,
 )
-from ha_report.incidents.account.model import AccountLink, LinkRole, end_link, in_vain, link_of
+from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of
 from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course_model import RecoveryCourse
@@ -39,7 +39,7 @@ def trigger_links(data: ClusterData, incident: Incident, fault: Finding | None) 
         begin_us = order_of(incident.troubles[0] if incident.troubles else incident.outages[0].facts[0])
         earlier = [fact for fact in _causing_changes(data, incident, fault) if fact.span[0] <= begin_us + ROUNDING]
         for fact in earlier[-_MAX_TRIGGERS:]:
-            yield _action_link(data, LinkRole.TRIGGER, [fact])
+            yield _action_link(data, LinkRole.TRIGGER, [fact])._replace(tie=Tie.OBJECT)
     if incident.request and was_carrying_out(incident):
         for order in dict.fromkeys([incident.request, _last_order(data, incident, incident.request)]):
             yield _request_link(data, incident, order)
@@ -79,7 +79,7 @@ def _is_failed_action(trouble: Fact) -> bool:
 
 
 def _causing_changes(data: ClusterData, incident: Incident, finding: Finding) -> list[Fact]:
-    """Return the changes that are part of the proof, name the faulty thing, or asked for the action that failed."""
+    """Return the changes that are part of the proof, or name the faulty thing."""
     faulty = finding.claim.faulty
     lines = [line for part in finding.parts if part.is_trigger or part.aspect is Aspect.CAUSE for line in part.proof]
     changed = [line for part in finding.parts if part.aspect is Aspect.CHANGED for line in part.proof]
@@ -91,9 +91,6 @@ def _causing_changes(data: ClusterData, incident: Incident, finding: Finding) ->
         causing = [fact for fact in causing if fact.how not in CONFIGURATION_KINDS]
     if incident.troubles and incident.troubles[0].detail == "monitor":  # nor does a standby make a service die
         causing = [fact for fact in causing if fact.how not in CONFIGURATION_KINDS or _is_of_resource(fact)]
-    if incident.troubles and _is_failed_action(first := incident.troubles[0]):
-        orders = (fact for fact in _changes_in(data, changed) if fact.how in (*CONFIGURATION_KINDS, TICKET))
-        causing += [fact for fact in orders if order_of(first) - order_of(fact) <= SETTLED][-1:]
     return sorted(dict.fromkeys(causing), key=order_of)
 
 
@@ -144,9 +141,10 @@ def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) 
         yield from _ending_links(data, ending, has_started=has_started)
     if course.obstacles and main and main.end and main.end.latest_us:
         for fact in _changes_before(data, incident, main.end.latest_us)[-_MAX_CHANGES:]:
-            yield _action_link(data, LinkRole.REPAIR, [fact])
+            tie = Tie.TIME if fact.how in NODE_KINDS else Tie.OBJECT
+            yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=tie)
     for fact in _fencing_repairs(data, incident)[-_MAX_CHANGES:]:
-        yield _action_link(data, LinkRole.REPAIR, [fact])
+        yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=Tie.OBJECT)
     for fact in incident.troubles:
         if fact.kind is FactKind.FENCING_CONFIRMED:
             yield _action_link(data, LinkRole.REPAIR, [fact])

@@ -1,5 +1,6 @@
 """An account, and its links."""
 
+from collections import Counter
 from collections.abc import Sequence
 from enum import Enum
 from typing import NamedTuple
@@ -28,6 +29,22 @@ class LinkRole(Enum):
     AFTERMATH = "aftermath"  # what it left wrong
 
 
+class Tie(Enum):
+    """What connects a link with its incident.  One that only its time connects is never called a cause or a repair."""
+
+    RECORD = "record"  # the cluster's own
+    OBJECT = "object"  # a resource, file or setting that both concern
+    TIME = "time"
+
+
+_ROLES_BY_WEIGHT = (
+    LinkRole.FAULT,
+    LinkRole.OBSTACLE,
+    LinkRole.TRIGGER,
+    LinkRole.RESPONSE,
+    LinkRole.REPAIR,
+    LinkRole.AFTERMATH,
+)
 _ROLES_AT_ONE_TIME = (
     LinkRole.TRIGGER,
     LinkRole.FAULT,
@@ -47,6 +64,7 @@ class AccountLink(NamedTuple):
     label: str  # the same in a few words, for a picture
     kind: FactKind | None = None  # of its first fact
     node: str | None = None
+    tie: Tie = Tie.RECORD
     holds: bool = False  # it is still wrong when the files end
     states_time: bool = False  # the statement has its own times
     tells_end: bool = False  # it is about the end of its facts, such as the return of an absent node
@@ -138,3 +156,22 @@ def explained_by(link: AccountLink, finding: Finding | None) -> ExplainedLink:
     if finding is None:
         return ExplainedLink(link)
     return ExplainedLink(link._replace(title=finding.title, proof=finding.evidence), finding)
+
+
+def main_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
+    """Shorten an account.  Its fault and its outcome stay longest, then the best link of each role, and so on."""
+    merits = sorted(range(len(links)), key=lambda index: _merit_in_role(links[index]))
+    earlier = Counter[LinkRole]()
+    weights = {}
+    for index in merits:
+        link = links[index]
+        is_first_fault = link.role is LinkRole.FAULT and all(each.role is not link.role for each in links[:index])
+        is_essential = is_first_fault or link.brief is not None
+        weights[index] = not is_first_fault, not is_essential, earlier[link.role], _ROLES_BY_WEIGHT.index(link.role)
+        earlier[link.role] += link.brief is None
+    return [links[index] for index in sorted(sorted(weights, key=weights.__getitem__)[:most])]
+
+
+def _merit_in_role(link: AccountLink) -> tuple[bool, bool, bool]:
+    """Prefer what ended the outage, then what has a cause of its own, then what more than its time connects."""
+    return not link.is_decisive, link.title is None, link.tie is Tie.TIME

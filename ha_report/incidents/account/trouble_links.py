@@ -14,10 +14,10 @@ from ha_report.history.time_bounds import Bounds, at, is_later
 from ha_report.incidents.account.fault import (
     can_explain,
     cause_key,
+    explanatory_findings,
     fault_finding,
     is_fencing,
     onset_of,
-    telling_findings,
 )
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, LinkRole, explained_by, link_of
 from ha_report.incidents.account.trouble_roles import TroubleRoles, silent_nodes
@@ -36,8 +36,12 @@ _IMPLIED_ABSENCES = (Onset.FENCED.value, Onset.UNKNOWN.value, Onset.LEFT.value)
 
 def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Iterator[ExplainedLink]:
     """Yield the fault, then the other troubles.  Repeats share a link, and a cause is attached only to its first."""
-    telling, fault, onset = telling_findings(findings), fault_finding(data, incident, findings), onset_of(incident)
-    owners = _findings_by_trouble(incident, telling)
+    explanatory, fault, onset = (
+        explanatory_findings(findings),
+        fault_finding(data, incident, findings),
+        onset_of(incident),
+    )
+    owners = _findings_by_trouble(incident, explanatory)
 
     def repeat_key(fact: Fact) -> tuple[object, ...]:
         owner = owners.get(fact.id)
@@ -58,11 +62,11 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
         else:
             told.add(cause_key(finding))
             yield explained_by(link._replace(holds=link.holds or bool(finding.claim.outages)), finding)
-    for finding in telling:
+    for finding in explanatory:
         if cause_key(finding) in told:
             continue
         retells_fault = bool(onset) and onset[0].id in finding.claim.facts and can_explain(finding, onset[0])
-        if not retells_fault and (finding is telling[0] or finding.claim.outages):
+        if not retells_fault and (finding is explanatory[0] or finding.claim.outages):
             told.add(cause_key(finding))
             yield explained_by(_finding_link(incident, finding), finding)
 

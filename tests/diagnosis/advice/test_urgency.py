@@ -69,7 +69,7 @@ def test_the_end_of_a_standby_has_a_warning_if_damaged_data_would_go_with_the_re
 
 
 def test_a_failure_beside_a_running_service_says_where_it_runs_and_that_no_other_node_can_take_over(tmp_path):
-    verdict = report_on(status(tmp_path / "in", ONLINE, "Started node01")).verdict
+    verdict = report_on(status(tmp_path / "in", ONLINE, "Started node01")).headline
     assert verdict.sentence.startswith("r_web could not start on node02: ")
     assert verdict.finding.outcome == "it runs on node01"
     assert "No other node can take it over" in verdict.cause
@@ -98,12 +98,12 @@ def test_a_healthy_cluster_with_a_node_in_standby_is_reminded_of_it(tmp_path, no
     shown = folder / "crm_mon.txt"
     shown.write_text(shown.read_text().partition("Failed Resource Actions")[0])
     report = report_on(folder)
-    assert report.verdict.is_healthy
+    assert report.headline.is_healthy
     assert report.state_lines[0].full_text == ("Nothing is down" if reminder else "Nothing is down, nothing to do")
     for text in (render(report), ticket.render(report), "\n".join(full_view.lines(report, colour=False))):
         assert ("pcs node unstandby node01" in text) == (reminder is not None)
     if reminder:
-        assert report.verdict.reminder.remedy[0].startswith(reminder)
+        assert report.headline.reminder.remedy[0].startswith(reminder)
 
 
 def test_resources_that_failed_together_without_a_reason_are_named_together(tmp_path):

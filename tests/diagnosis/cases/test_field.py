@@ -8,6 +8,7 @@ from benchmarks.field.causes import Label, judge
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.content.build_report import build_report
+from ha_report.content.build_summary import Question
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.choice import chosen_incident
 from ha_report.placement.cib_at_time import latest_evaluation
@@ -40,13 +41,13 @@ def report_data(case):
             report = Diagnosed(case.folder, data).report
     if "--incident" in options:
         chosen = chosen_incident(case.data, options["--incident"])
-        report = build_report(case.data, findings_of(case.data, chosen), version="0", chosen=chosen)
+        report = build_report(case.data, findings_of(case.data, chosen), version="0", question=Question(chosen))
     return json.loads(json.dumps(report_json.document_without_events(report)))
 
 
 @each_case(LABELLED)
 def test_a_case_is_right_unless_it_is_a_known_miss(case):
     if case.data:
-        assert case.report.verdict.finding in (None, *case.report.findings[:1])
+        assert case.report.headline.finding in (None, *case.report.findings[:1])
         assert explains_state(case.data, case.report), "the first finding does not explain the first state line"
     check_verdict(case.name.removeprefix("field/"), judge(Label(**label_of(case.name)), report_data(case)))

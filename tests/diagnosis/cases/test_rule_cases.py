@@ -4,10 +4,9 @@ import re
 
 import pytest
 
-from ha_report.content.answer.headline import verdict_of
+from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of, rules
 from ha_report.diagnosis.rule_loading import rules_for
-from ha_report.history.service_state import service_state
 from tests.support.all_cases import each_case
 from tests.support.cluster_data import DATA, copied, data_of, diagnosed, diagnosed_copy, errors, without_one_line
 from tests.support.each_row import by_id, for_each
@@ -106,8 +105,7 @@ def test_an_address_that_went_when_the_cluster_stopped_another_one_need_not_have
 )
 def test_what_does_not_run_though_nothing_failed_is_the_verdict(case, said):
     with copied(DATA / "start-refused" / case) as folder, data_of(folder) as data:
-        state = service_state(data)
-        assert str(verdict_of(data, findings_of(data), (), state).sentence) == said
+        assert build_summary(data, findings_of(data), version="0").headline.sentence == said
 
 
 def test_an_address_that_went_with_its_interface_is_one_story():

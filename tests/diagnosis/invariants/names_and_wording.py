@@ -7,7 +7,7 @@ from dataclasses import replace
 from unittest import mock
 
 from ha_report import translation
-from ha_report.content.build_summary import base_summary
+from ha_report.content.build_summary import build_summary
 from ha_report.history.periods import history_of
 from tests.diagnosis.invariants.differences import differences
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES
@@ -34,7 +34,7 @@ def new_names(data):
 def conclusions(diagnosed, names=None):
     """Return what is concluded, with `names` replaced, and whether the first finding is the headline."""
     rows = [(*row[:4], *(renamed(name, names or {}) for name in row[4:])) for row in diagnosed.conclusions]
-    verdict = base_summary(diagnosed.data, diagnosed.findings, version="0").verdict
+    verdict = build_summary(diagnosed.data, diagnosed.findings, version="0", is_short=True).headline
     return [*rows, f"a finding is the headline: {verdict.finding is not None}"]
 
 

@@ -99,7 +99,7 @@ def test_each_tab_of_a_recurring_fault_has_its_own_lines(tmp_path):
     with read(bundle_of(tmp_path / "in", crashes)) as (data, _):
         contents = report_on(data)
         write_report(contents, tmp_path / "out")
-    said = [tab.verdict.finding.observed.said[0] for tab in contents.report.tabs]
+    said = [tab.answer.headline.finding.observed.said[0] for tab in contents.report.tabs]
     assert [clue.time for clue in said] == [time for time, _ in crashes[:2]]
     assert (tmp_path / "out/index.html").read_text().count('id="finding-1"') == 1
 
@@ -118,7 +118,7 @@ def test_a_report_leaves_out_what_is_outside_its_window(tmp_path):
     window = Window(*(microseconds(NIGHT + timedelta(minutes=minutes)) for minutes in (30, 90)))
     with read(bundle_of(tmp_path, crashes), window) as (data, _):
         report = report_on(data).report
-    assert ERRORS[1] in report.verdict.finding.title
+    assert ERRORS[1] in report.headline.finding.title
     assert (len(report.failed_operations), len(report.downtime)) == (1, 1)
     assert [fact.kind.value for fact, _ in report.facts].count("failed") == 1
     assert {window.holds(microseconds(step.time)) for step in report.story} == {True}

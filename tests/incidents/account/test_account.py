@@ -109,8 +109,8 @@ def test_the_loss_of_a_second_node_is_a_link_of_its_own():
 
 def test_the_picture_ends_as_the_service_does():
     back, down = (report_of(LIVE / case / "in") for case in ("fence-map-swapped", "health-red"))
-    assert picture_of(back, back.told_incident, back.verdict).bar.state == "over"
-    assert picture_of(down, down.told_incident, down.verdict).boxes[-1].link.is_outage
+    assert picture_of(back, back.main_incident, back.answer).bar.state == "over"
+    assert picture_of(down, down.main_incident, down.answer).boxes[-1].link.is_outage
 
 
 @each_case(["field/faults/list-fence-history-merged"])

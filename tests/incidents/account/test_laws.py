@@ -90,7 +90,7 @@ def figure(case):
             filled = total_length(length for _, length in entry.course.phases)
             if most(filled) + ROUNDING < least(outage.elapsed) or most(outage.elapsed) + ROUNDING < least(filled):
                 yield f"the phases of incident {entry.number} take {filled}, its outage {outage.elapsed}"
-    entry = report.told_incident
+    entry = report.main_incident
     if entry and entry.downtimes and not entry.lasts:
         length = for_how_long(entry.downtimes[0][1])
         lines = [*(line.full_text for line in report.state_lines), *render(report).splitlines()]

@@ -11,6 +11,6 @@ pytestmark = pytest.mark.bulk
 
 def test_an_earlier_wait_for_a_node_is_told_although_another_fault_keeps_the_service_down():
     report = report_of(ROOT / "tests/data/parcel_hub/06-poweroff-wrong-node/in")
-    [wait] = report.told_incident.course.delays
+    [wait] = report.main_incident.course.delays
     assert {fact.partition("-")[0] for fact in wait.facts} == {"standby", "absent"}
     assert "node02 in standby" in render(report)

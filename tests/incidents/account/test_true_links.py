@@ -59,14 +59,14 @@ def test_the_cluster_gets_no_credit_for_a_ban_that_a_person_ended(case):
 
 @each_case(["field/replicated/pgsql-agent-cannot-set-score"])
 def test_a_service_that_is_still_starting_is_not_stranded(case):
-    course = case.report.told_incident.course
+    course = case.report.main_incident.course
     assert PhaseKind.STARTING in dict(course.phases)
     assert not course.obstacles
 
 
 @each_case(["field/timeouts/share-hangs"])
 def test_the_pause_of_a_requested_restart_is_no_wait_for_a_node(case):
-    assert case.report.told_incident.response == "moved it to node02"
+    assert case.report.main_incident.response == "moved it to node02"
 
 
 @each_case(["field/cts/twelve-tests"])

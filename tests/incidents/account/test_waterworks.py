@@ -4,12 +4,12 @@ import tarfile
 
 import pytest
 
-from ha_report.content.answer.told_incident import overlooked_incident
+from ha_report.content.answer.main_incident import overlooked_incident
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.present_state import present_state
 from reports.postmortem.as_markdown import render
-from reports.summary.summary_data import Verdict
+from reports.summary.answer_data import Headline
 from tests.reports.postmortem.web_cluster import report_of
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
@@ -24,15 +24,15 @@ def report_on(case):
 
 def test_an_outage_in_which_nothing_failed_is_the_headline():
     report = report_on("quorum-two-admins")
-    assert (report.told, report.verdict.is_healthy) == (1, False)
-    assert all(word in report.verdict.sentence for word in ("quorum", "node02", "node03"))
-    assert [link.node for link in report.told_incident.account if link.is_decisive] == ["node03"]
+    assert (report.answer.incident, report.headline.is_healthy) == (1, False)
+    assert all(word in report.headline.sentence for word in ("quorum", "node02", "node03"))
+    assert [link.node for link in report.main_incident.account if link.is_decisive] == ["node03"]
     assert "do not establish" not in render(report)
 
 
 def test_a_doubt_without_a_finding_does_not_hide_that_outage():
     with data_of(ROOT / "tests/data/waterworks/08-quorum-two-admins/in") as data:
-        doubt = Verdict("An old fail count remains", "warning", None, None, None)
+        doubt = Headline("An old fail count remains", "warning", None, None, None)
         assert overlooked_incident(data, doubt, present_state(data)).number == 1
 
 
@@ -54,36 +54,36 @@ def is_without_return_of_node02(line):
 def test_a_node_that_is_still_down_leads_over_that_outage(tmp_path):
     report = report_on_journals(tmp_path, is_without_return_of_node02)
     assert not report.incidents[0].lasts
-    assert (report.verdict.finding.rule, report.verdict.finding.node) == ("node-shutdown", "node02")
+    assert (report.headline.finding.rule, report.headline.finding.node) == ("node-shutdown", "node02")
 
 
 def test_a_scheduler_that_lags_behind_the_return_of_quorum_is_not_believed(tmp_path):
     report = report_on_journals(tmp_path, bool)
-    assert report.told == 1
+    assert report.answer.incident == 1
     assert "lone-report" not in [finding.rule for finding in report.findings]
 
 
 def test_the_log_of_a_node_that_left_does_not_prove_that_all_did(tmp_path):
     report = report_on_journals(tmp_path, is_without_return_of_node02, ["node02"])
-    assert "all nodes" not in report.verdict.sentence
+    assert "all nodes" not in report.headline.sentence
 
 
 def test_a_fatal_error_is_no_rule_and_its_repair_is_told_once():
     report = report_on("wrong-nic-parameter")
-    assert [link.role.value for link in report.told_incident.account] == [
+    assert [link.role.value for link in report.main_incident.account] == [
         "trigger", "fault", "obstacle", "repair", "response",
     ]  # fmt: skip
     assert "rule" not in render(report)
 
 
 def test_failures_on_a_cut_off_node_and_after_the_recovery_hold_nothing_up():
-    entry = report_on("switchport-then-kill").told_incident
+    entry = report_on("switchport-then-kill").main_incident
     assert [link.role for link in entry.account if link.kind is FactKind.FAILED] == [LinkRole.AFTERMATH, LinkRole.FAULT]
     assert entry.response == "fenced node01, moved it to node03"
 
 
 def test_a_late_health_check_says_since_when_the_service_was_down():
-    assert "19:23:18" in report_on("crash-in-maintenance").told_incident.account[0].statement.text
+    assert "19:23:18" in report_on("crash-in-maintenance").main_incident.account[0].statement.text
 
 
 def test_the_postmortem_tells_a_second_cause_once():

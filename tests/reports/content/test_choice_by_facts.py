@@ -3,6 +3,7 @@
 import pytest
 
 from ha_report.content.build_report import build_report
+from ha_report.content.build_summary import Question
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.times import microseconds
@@ -28,7 +29,7 @@ RUNNING = row("web", "Started red"), row("db", "Started red", "ocf::heartbeat:pg
 
 
 def report_of(data, chosen=None):
-    return build_report(data, findings_of(data, chosen), version="0", chosen=chosen)
+    return build_report(data, findings_of(data, chosen), version="0", question=Question(chosen))
 
 
 def test_an_unrelated_step_in_the_middle_of_an_incident_is_not_part_of_it(read):
@@ -50,7 +51,7 @@ def test_the_shortest_story_keeps_the_account_of_the_told_incident(read, number,
 def test_each_ticket_names_the_agent_of_its_own_incident(read):
     later = start(500, "db"), result(3000, "monitor", 7, "db"), stop(3001, "db"), start(3002, "db")
     report = report_of(read(*RESTART, *later, files={"crm_mon.txt": status(*RUNNING)}))
-    tickets = {report.told: report.ticket} | {tab.entry.number: tab.ticket for tab in report.tabs}
+    tickets = {report.answer.incident: report.ticket} | {tab.entry.number: tab.ticket for tab in report.tabs}
     assert {number: [*dict(ticket.agents)] for number, ticket in tickets.items()} == {1: ["web"], 2: ["db"]}
 
 

@@ -57,7 +57,7 @@ def written(name):
     with copied(case) as folder, data_of(folder) as data:
         report = Mask(data)(build_report(data, findings_of(data), version="", answers=answers_of(data)))
         content = json.loads(report_json.render(report)) | {"facts": data.facts}
-        content |= {"settings": report.settings, "verdict": report.verdict._replace(finding=None)}
+        content |= {"settings": report.settings, "verdict": report.headline._replace(finding=None)}
         content["timeline"] = list(events_by_kind(content["timeline"]))
         lines = [f"== {name}"]
         for key, value in content.items():

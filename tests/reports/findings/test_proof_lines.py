@@ -34,7 +34,7 @@ def test_the_line_with_the_symptom_comes_first_and_only_its_deciding_words_are_m
     (tmp_path / "messages").write_text(LOG)
     with read_cluster_data((str(tmp_path),), None, lambda *_: None) as (read, _):
         report = build_report(read, findings_of(read), version=VERSION)
-    proof = report.proof(report.verdict.evidence)
+    proof = report.proof(report.headline.evidence)
     assert [line.line for line in proof.first] == [2, 3, 4]
     assert [line.line for line in proof.rest] == [1]
     assert proof.highlighted_words == ("certificate has expired",)
@@ -65,7 +65,7 @@ def test_without_a_symptom_a_pause_or_an_obstacle_decides(second, marked):
 def test_the_help_text_of_a_program_decides_nothing():
     with read_cluster_data((str(demo.path("heartbeat")),), None, lambda *_: None) as (read, _):
         report = build_report(read, findings_of(read), version=VERSION)
-    assert report.proof(report.verdict.evidence).highlighted_words == ("No interface found",)
+    assert report.proof(report.headline.evidence).highlighted_words == ("No interface found",)
 
 
 def test_a_long_title_keeps_the_end_of_its_message_in_a_list_and_can_still_be_translated():

@@ -11,7 +11,7 @@ from reports.findings.remedy_steps import (
     PLACEHOLDERS,
     RemedyStep,
     group_under_headings,
-    remedy_and_verification_steps,
+    numbered_steps,
     remedy_steps,
 )
 from reports.html.page import render
@@ -64,7 +64,7 @@ def test_a_command_names_its_machine_and_its_effect(sentence, command, expected)
 )
 def test_commands_run_where_it_failed_unless_their_sentence_says_where(rule, sentence, command, machine):
     finding = of_rule(NO_ROUTE, rule, remedy=(sentence, Command(command)))
-    [step], _ = remedy_and_verification_steps(finding, NODES)
+    step, *_ = numbered_steps(finding, NODES)
     assert step.commands[0].machine == machine
 
 
@@ -86,20 +86,21 @@ def test_a_command_without_an_origin_promises_nothing():
     ],
 )
 def test_the_verification_expects_no_failed_action_only_after_a_clean_up(step, expected):
+    finding = NO_ROUTE._replace(remedy=("Do:", Command(step, "changes")), verify=(Command("crm_mon -1rf"),))
+    assert [step.sentence for step in numbered_steps(finding, NODES)] == ["Do:", expected]
+
+
+def test_a_finding_with_a_check_of_its_own_has_no_second_one():
     verify = ("It must be free:", Command("ss"), Command("crm_mon -1rf"))
-    _, verification = remedy_and_verification_steps(
-        NO_ROUTE._replace(remedy=("Do:", Command(step, "changes")), verify=verify), NODES
-    )
-    assert [step.sentence for step in verification] == [expected, "It must be free:"]
+    [step] = numbered_steps(NO_ROUTE._replace(remedy=(), verify=verify), NODES)
+    assert (step.sentence, [command.text for command in step.commands]) == ("It must be free:", ["ss"])
 
 
 @pytest.mark.parametrize(("command", "word"), [("corosync-quorumtool -s", "quorate"), ("readlink -f /srv", "fault")])
 def test_a_command_that_comes_alone_gets_a_sentence(command, word):
-    remedy, verification = remedy_and_verification_steps(
-        NO_ROUTE._replace(remedy=(Command("df"),), verify=(Command(command),)), NODES
-    )
-    assert remedy[0].sentence
-    assert word in verification[0].sentence
+    remedy, verification = numbered_steps(NO_ROUTE._replace(remedy=(Command("df"),), verify=(Command(command),)), NODES)
+    assert remedy.sentence
+    assert word in verification.sentence
 
 
 @pytest.mark.parametrize(

@@ -38,7 +38,7 @@ def test_a_failure_from_before_the_logs_never_leads():
     )
     made = build_report(made, [STILL_LISTED], version=VERSION)
     assert (
-        made.verdict.sentence
+        made.headline.sentence
         == "1 of 1 nodes online, 1 of 1 resources running; no failure is listed, but the files have no cluster messages from this period"
     )
     assert [finding._replace(observed=None) for finding in made.older_failures] == [STILL_LISTED]

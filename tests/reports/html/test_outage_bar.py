@@ -19,7 +19,7 @@ def report_of(path):
 
 
 def picture(report):
-    return picture_of(report, report.told_incident, report.verdict)
+    return picture_of(report, report.main_incident, report.headline)
 
 
 def longest(bar):
@@ -37,7 +37,7 @@ def test_a_hung_stop_after_a_failed_monitor_is_downtime():
 def test_a_trigger_after_the_last_good_check_dates_the_failure_in_every_output():
     path = ROOT / "tests/data/services/full-spool-hung-stop.tar.xz"
     with data_of(path) as data:
-        entry = Diagnosed(path, data).report.told_incident
+        entry = Diagnosed(path, data).report.main_incident
         incident, checked_us = incidents_of(data)[entry.number - 1], entry.course.begin.earliest_us
         dated = with_trigger(data, incident, entry.course, checked_us + 4 * SECOND)
         assert with_trigger(data, incident, entry.course, checked_us - SECOND) == entry.course
@@ -49,7 +49,7 @@ def test_a_trigger_after_the_last_good_check_dates_the_failure_in_every_output()
 
 def test_a_crash_leads_over_an_unexplained_failure_from_before_the_logs():
     report = report_of(ROOT / "tests/data/machines/kernel-panic")
-    assert report.verdict.headline.startswith("node2 went silent")
+    assert report.headline.headline.startswith("node2 went silent")
     bar = picture(report).bar
     assert [phase.kind for phase in bar.phases][-3:] == ["detection", "fencing", "starting"]
     assert (longest(bar).kind, bar.state) == ("fencing", "down")
@@ -70,7 +70,7 @@ def test_repeated_failures_have_phases_and_are_not_over(case):
 
 @each_case(["field/live/cli-ban-then-node-dies"])
 def test_a_past_wait_for_a_node_is_explained_before_lesser_delays(case):
-    entry = case.report.told_incident
+    entry = case.report.main_incident
     lesser = entry.account[0].statement
     course = entry.course._replace(longest=PhaseKind.NOWHERE_TO_RUN, reasons=(lesser, *entry.course.obstacles))
     notes = dict(notes_on_time(entry._replace(course=course, so_far=None)))
@@ -91,4 +91,4 @@ def test_an_incident_without_downtime_says_so(case):
 
 @each_case(["field/live/flapping-failure-timeout", "field/services/gunicorn-new-variable"])
 def test_clues_are_called_possibly_unrelated_only_without_a_cause(case):
-    assert has_only_circumstances(case.report.verdict) == ("flapping" in case.name)
+    assert has_only_circumstances(case.report.headline) == ("flapping" in case.name)

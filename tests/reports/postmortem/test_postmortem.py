@@ -112,8 +112,8 @@ def test_the_loss_of_an_idle_node_interrupts_no_service(sections, tmp_path):
 
 def test_a_customer_gets_no_step_of_the_remedy(nic):
     text = render(nic)
-    assert nic.verdict.finding.remedy
-    assert [step for step in nic.verdict.finding.remedy if step.removeprefix("$ ")[:25] in text] == []
+    assert nic.headline.finding.remedy
+    assert [step for step in nic.headline.finding.remedy if step.removeprefix("$ ")[:25] in text] == []
 
 
 def test_repeated_failures_are_one_row_of_the_timeline(sections):

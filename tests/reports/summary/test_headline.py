@@ -24,7 +24,7 @@ from tests.support.cluster_data import data_of
 
 
 def verdict(data_, *findings):
-    return build_report(data_, findings, version=VERSION).verdict
+    return build_report(data_, findings, version=VERSION).headline
 
 
 def failing(*changes):

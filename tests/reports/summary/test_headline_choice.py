@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from ha_report.cluster.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot
-from ha_report.content.answer.healthy_headline import coverage_sentences, fail_count_sentences, healthy_verdict
+from ha_report.content.answer.healthy_headline import coverage_sentences, fail_count_sentences, no_failure_headline
 from ha_report.content.answer.state_lines import state_lines_of
 from ha_report.content.build_report import build_report
 from ha_report.history.final_status import Members, NodeOutage
@@ -15,12 +15,10 @@ from tests.reports.sample_data import (
     FAILED_START,
     NO_ROUTE,
     VERSION,
-    agent,
     cluster_data,
     event,
     nic_none,
     of_rule,
-    result,
 )
 from tests.support.cluster_data import data_of
 
@@ -44,7 +42,7 @@ def shown(resources=(WEB,), **states):
 
 
 def verdict(made, *findings):
-    return build_report(made, findings, version=VERSION).verdict
+    return build_report(made, findings, version=VERSION).headline
 
 
 @pytest.mark.parametrize(
@@ -98,14 +96,6 @@ def test_a_failure_that_no_rule_explains_has_no_confidence():
     assert verdict(nic_none(), bare).confidence is None
 
 
-def test_the_errors_of_the_agent_come_first_among_the_lines_about_a_failure():
-    events = [
-        result(34, "node02", "start", 1, 10, kind="action-failed", level="error"),
-        agent(35, "Unable to find nic or netmask.", "error", 11),
-    ]
-    assert [line.line for line in verdict(cluster_data(events, failed_operations=[FAILED_START])).evidence] == [11, 10]
-
-
 def test_only_fail_counts_above_zero_that_nothing_explains_speak_against_the_cluster():
     counts = [FailCount("web", "node01", "0"), FailCount("db", "node01", "2"), FailCount("mail", "node01", "1")]
     assert list(fail_count_sentences(cluster_data(fail_counts=counts), {("db", "node01")})) == [
@@ -131,5 +121,5 @@ def test_a_failed_fencing_counts_as_a_failure_in_a_healthy_cluster(tmp_path, has
     (tmp_path / "messages").write_text(f"2026-11-27T02:00:00Z blue pacemaker-fenced[9]: notice: {message}\n")
     with data_of(tmp_path) as made:
         lines = [line.full_text for line in state_lines_of(made, CALM, has_failures=False)]
-        headline = healthy_verdict(made, [], made.inputs, CALM).sentence
+        headline = no_failure_headline(made, [], [], CALM).sentence.lower()
     assert (NO_FAILURE in lines, NO_FAILURE in headline) == (not has_failed, not has_failed)

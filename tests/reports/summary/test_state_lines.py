@@ -73,7 +73,7 @@ ALL_IS_WELL = "2 of 2 nodes online, 2 of 2 resources running; nothing failed in 
 
 def test_all_reports_on_a_healthy_cluster_have_the_same_headline():
     report = healthy()
-    assert report.verdict.sentence == ALL_IS_WELL
+    assert report.headline.sentence == ALL_IS_WELL
     assert ticket.render(report).split("\n\n")[1] == f"# {ALL_IS_WELL}"  # after the state
     assert "\n".join(full_view.lines(report, colour=False)).split("\n\n")[1] == ALL_IS_WELL
     assert f'<h1 id="sentence">{ALL_IS_WELL}</h1>' in render(report)
@@ -87,7 +87,7 @@ def test_the_page_of_a_healthy_cluster_says_that_there_is_nothing_to_do():
 
 
 def test_a_cluster_with_a_fail_count_is_not_called_healthy():
-    assert not healthy(fail_counts=[FailCount("r_ip", "node02", "3")]).verdict.is_healthy
+    assert not healthy(fail_counts=[FailCount("r_ip", "node02", "3")]).headline.is_healthy
 
 
 def test_nodes_that_do_not_see_each_other_are_not_called_online():

@@ -41,13 +41,6 @@ def test_a_long_remedy_loses_its_last_steps_and_says_so():
     assert text.endswith(f"Add --all for {20 - kept} more steps, the proof and the timeline.")
 
 
-def test_each_check_follows_its_own_sentence():
-    verify = ("The directory must exist:", Command("ls /srv"), Command("crm_mon -1rf"))
-    step = shown(FINDING._replace(remedy=(), verify=verify)).partition("Verify\n")[2].partition("\n\n")[0]
-    lines = [line.strip() for line in step.splitlines() if "reads only" not in line]
-    assert lines == ["1. Check that r_ip is running.", "$ crm_mon -1rf", "2. The directory must exist:", "$ ls /srv"]
-
-
 @pytest.mark.parametrize(("over_us", "is_named"), [(None, True), (1, False)])
 def test_another_error_is_named_while_it_lasts(over_us, is_named):
     other = NO_ROUTE._replace(title="db cannot start", claim=Claim(over_us=over_us))

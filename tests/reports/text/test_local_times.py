@@ -67,7 +67,7 @@ def test_a_report_in_utc_is_not_copied():
 
 def test_the_headline_stays_the_finding_that_it_was(report):
     shown = report.in_local_time
-    assert shown.verdict.finding is shown.findings[0]
+    assert shown.headline.finding is shown.findings[0]
 
 
 def test_a_time_in_a_sentence_keeps_its_date_and_its_instant():

@@ -43,7 +43,7 @@ _CHECK_AGAIN = Phrase(
 )
 
 
-@rule("drbd-disconnected")
+@rule("drbd-disconnected", about_replicas=True)
 def drbd_disconnected(data: ClusterData) -> Iterator[Finding]:
     """Say that a node dropped the connection of a DRBD device, most likely after a split brain, and whose data is current."""
     for device, statuses in drbd_statuses(data).items():

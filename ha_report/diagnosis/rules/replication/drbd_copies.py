@@ -47,7 +47,7 @@ _SUSPENSIONS = {
 }
 
 
-@rule("drbd-out-of-sync")
+@rule("drbd-out-of-sync", about_replicas=True)
 def drbd_out_of_sync(data: ClusterData) -> Iterator[Finding]:
     """Say that a node's copy of a DRBD resource is not up to date, so that it cannot replace the current one."""
     standalone = {connection.device for _, connection in drbd_connections(data) if connection.state == STANDALONE}
@@ -114,7 +114,7 @@ def _differing_cause(clause: str, row: DrbdConnection) -> Cause:
     )
 
 
-@rule("drbd-no-quorum")
+@rule("drbd-no-quorum", about_replicas=True)
 def drbd_no_quorum(data: ClusterData) -> Iterator[Finding]:
     """Say that DRBD has lost its own quorum on a node, and which peers the node cannot reach."""
     inquorate = ((node, connection) for node, connection in drbd_connections(data) if not connection.has_quorum)
@@ -158,7 +158,7 @@ def _quorum_finding(
     return decided_finding(data, trouble, draft, offer)
 
 
-@rule("drbd-unhealthy", depth=Depth.FAILURE)
+@rule("drbd-unhealthy", depth=Depth.FAILURE, about_replicas=True)
 def drbd_unhealthy(data: ClusterData) -> Iterator[Finding]:
     """Say that DRBD has frozen all I/O, is not connected to a peer, or is in another state that is not healthy."""
     for device, statuses in drbd_statuses(data).items():

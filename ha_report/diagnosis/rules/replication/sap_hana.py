@@ -8,7 +8,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.results.finding import Finding
 
 
-@rule("hana-replication")
+@rule("hana-replication", about_replicas=True)
 def hana_replication(data: ClusterData) -> Iterator[Finding]:
     """Say that a HANA secondary is out of sync and cannot take over, or that a former primary has to be registered.
 

@@ -8,7 +8,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.results.finding import Finding
 
 
-@rule("replica-out-of-sync")
+@rule("replica-out-of-sync", about_replicas=True)
 def replica_out_of_sync(data: ClusterData) -> Iterator[Finding]:
     """Say that a running replica does not follow its primary, or did not for a time, and why."""
     if replicated_resources(data):

@@ -14,7 +14,7 @@ from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.diagnosis.advice import cleanup, for_this_cluster
 from ha_report.diagnosis.causes.deciding_line import leads_of
 from ha_report.diagnosis.causes.network_cards import pasted_card_fault
-from ha_report.diagnosis.claims.graph import Edge, Relation, inherit_depth
+from ha_report.diagnosis.claims.graph import Edge, Relation
 from ha_report.diagnosis.claims.recurrences import joined_claims
 from ha_report.diagnosis.findings.from_cause import also_relevant
 from ha_report.diagnosis.findings.last_changes import with_changes
@@ -24,12 +24,12 @@ from ha_report.facts.all_facts import fact_with_id, facts_of
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_failures import failed_facts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.history.last_state import has_node_list, is_down_now
+from ha_report.history.last_state import has_node_list
 from ha_report.incidents.claim_subjects import explained_failures
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
 from ha_report.logs.lines.message_clarity import Clarity
 from ha_report.logs.lines.message_form import is_mentioned
-from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Finding, Part, Topic
 from ha_report.translation import Phrase
 from ha_report.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.wording.phrases import listed
@@ -51,19 +51,15 @@ def finish_findings(
     rules: Mapping[str, Rule],
 ) -> list[Finding]:
     """Return the finished findings for the claim numbers in `order`."""
-    causes = {edge.target: edge.source for edge in edges if edge.relation == Relation.CAUSES}
     monitors = {edge.source: claims[edge.target] for edge in edges if edge.relation == Relation.PRECEDING_MONITOR}
     findings = []
     for number in order:
         finding = _with_monitor(data, claims[number], monitors.get(number))
-        if number in causes:
-            cause = causes[number]
-            finding = _with_cause(data, finding, rules[finding.rule], claims[cause], order.index(cause))
+        if (cause := finding.claim.caused_by) is not None:
+            finding = _with_mention_of(claims[cause], finding, rules[finding.rule])
         findings.append(with_misspelt_node(data, finding))
     for addition in (_with_card_fault, _with_fence_race, _with_lost_quorum):
         _add_once(data, findings, addition)
-    if findings:
-        findings[0] = findings[0]._replace(parts=(*findings[0].parts, *_causes_on_other_nodes(data, findings)))
     if findings and findings[0].confidence != CERTAIN:
         findings[0] = findings[0]._replace(
             parts=(*findings[0].parts, *islice(_unexplained_errors(data, findings), _MAX_QUOTED))
@@ -102,19 +98,6 @@ def with_repeats(
         finding._replace(claim=finding.claim._replace(repeats=tuple(repeats[number])))
         for number, finding in findings.items()
     ]
-
-
-def _causes_on_other_nodes(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Part]:
-    """Yield the different faults that keep the first finding's resource down on other nodes."""
-    first, nodes = findings[0], {findings[0].node}
-    if not first.resource or not first.claim.faulty:
-        return
-    for other in findings[1:]:
-        is_other_fault = other.resource == first.resource and other.claim.faulty not in (None, first.claim.faulty)
-        if is_other_fault and other.node not in nodes and not other.claim.over_us and is_down_now(data, first.resource):
-            nodes.add(other.node)
-            sentence = Phrase("There is a second cause: {why}.", why=other.title)
-            yield Part(Aspect.CAUSE, sentence, other.evidence[:1])
 
 
 def _unexplained_errors(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Part]:
@@ -185,30 +168,17 @@ def _with_monitor(data: ClusterData, start: Finding, monitor: Finding | None) ->
     return start._replace(time=monitor.time, parts=(part, *start.parts), claim=claim)
 
 
-def _with_cause(data: ClusterData, effect: Finding, rule: Rule, cause: Finding, index: int) -> Finding:
-    """Add a cause to a finding that does not quote it yet.
-
-    A finding that only reports a state also takes the cause's remedy.
-    """
+def _with_mention_of(cause: Finding, effect: Finding, rule: Rule) -> Finding:
+    """Add a sentence on the finding that caused it, unless it quotes that already.  Its own decision stands."""
     if cause.evidence and cause.evidence[0] in effect.evidence:
         return effect
-    effect = effect._replace(claim=effect.claim._replace(caused_by=index))
-    linked = inherit_depth(cause, effect)._replace(evidence=(*effect.evidence, *cause.evidence[:_MAX_QUOTED]))
-    sentence = Phrase("Most likely cause: {why}.", why=cause.title)
-    if rule.follows_fencing:  # it has a cause of its own, and both need their steps
-        if cause.claim.is_cause_unknown and any(
-            fact_with_id(data, fact_id).kind is FactKind.FENCED for fact_id in cause.claim.facts
-        ):
-            return effect
+    if rule.follows_fencing:
         sentence = Phrase("Most likely reason for the fencing: {why}.", why=cause.title)
-        return linked._replace(cause=Phrase.joined([effect.cause, sentence]), remedy=(*effect.remedy, *cause.remedy))
-    if effect.claim.depth != Depth.STATE:
-        if linked.confidence == CERTAIN:  # the link is less sure than the finding
-            sentence = Phrase("Related finding: {why}.", why=cause.title)
-        return linked._replace(cause=Phrase.joined([effect.cause, sentence]))
-    return linked._replace(
-        confidence=LIKELY, cause=Phrase.joined([sentence, cause.cause]), parts=cause.parts, remedy=cause.remedy
-    )
+    elif effect.is_cause_certain:  # the link is less sure than the finding
+        sentence = Phrase("Related finding: {why}.", why=cause.title)
+    else:
+        sentence = Phrase("Most likely cause: {why}.", why=cause.title)
+    return effect._replace(parts=(Part(Aspect.CAUSE, sentence, cause.evidence[:_MAX_QUOTED]), *effect.parts))
 
 
 def _with_card_fault(data: ClusterData, finding: Finding) -> Finding | None:

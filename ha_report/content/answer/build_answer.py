@@ -1,0 +1,153 @@
+"""Builds the answer on a subject."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.content.answer.headline import finding_on_fault, headline_of, sequels_of
+from ha_report.content.answer.healthy_headline import has_logs, no_failure_headline
+from ha_report.content.answer.plan import plan_of, restores_service
+from ha_report.content.answer.remaining_risks import remaining_risk_lines
+from ha_report.content.answer.state_lines import state_lines_of
+from ha_report.content.answer.subject import Choice, Subject
+from ha_report.history.last_state import resource_location
+from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.fault import explanatory_findings
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.course import course_of
+from ha_report.incidents.model import Incident
+from ha_report.incidents.their_findings import findings_by_number
+from ha_report.results.finding import Finding, Topic
+from ha_report.translation import Phrase
+from ha_report.wording.times import time_formatter
+from reports.summary.answer_data import Answer, Headline, Sequel, StateLine
+
+
+def short_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Answer:
+    """Return the state and the causes, which is all that a monitoring plugin prints."""
+    incident = choice.subject.incident
+    headline = headline_of(data, choice.subject) or no_failure_headline(data, choice.considered, findings, state)
+    answer = Answer(
+        incident=incident.number if incident else None,
+        state_lines=_state_lines(data, state, headline, incident),
+        risk_lines=remaining_risk_lines(data, state, incident),
+        headline=headline,
+        sequels=tuple(sequels_of(data, choice.subject, headline.finding)),
+    )
+    answer = _with_other_troubles(data, answer, choice)
+    return _with_ways_back(answer, choice)
+
+
+def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Answer:
+    """Return the answer with its events and its plan.  `findings` are those of all incidents."""
+    from ha_report.content.answer import events, steps_from_account  # noqa: PLC0415 - a plugin needs neither
+
+    answer, subject = short_answer(data, choice, findings, state), choice.subject
+    answer = answer._replace(
+        other_incidents=_other_incidents_sentence(data, findings, subject.incident),
+        gaps=tuple(_gaps(findings, answer)),
+    )
+    own = _findings_with_steps(answer, subject)
+    if subject.incident is None:
+        planned = events.planned_events(data) if answer.headline.severity != "error" else ()
+        return answer._replace(events=planned, plan=plan_of(own, answer.other_troubles, (), ()))
+    account = account_of(data, subject.incident, subject.findings, course_of(data, subject.incident))
+    undoing = steps_from_account.undoing_steps(data, account, own)
+    return answer._replace(
+        events=events.events_of(account, answer.state_lines, answer.findings),
+        notes=tuple(events.notes_on_recovery(subject.incident, account.course)),
+        plan=plan_of(own, answer.other_troubles, undoing, steps_from_account.fence_race_steps(data, account)),
+    )
+
+
+def _state_lines(
+    data: ClusterData, state: ServiceState, headline: Headline, incident: Incident | None
+) -> tuple[StateLine, ...]:
+    lines = state_lines_of(
+        data,
+        state,
+        has_failures=bool(data.failed_operations or headline.finding or incident or headline.is_healthy),
+        is_healthy=headline.is_healthy,
+        is_sure=not _runs_where_it_failed(data, headline.finding),
+        has_logs=has_logs(data),
+        told=incident,
+    )
+    return *lines, *(StateLine("caveat", None, caveat) for caveat in data.caveats)
+
+
+def _runs_where_it_failed(data: ClusterData, finding: Finding | None) -> bool:
+    """Say whether the resource of an error that is not over is running on the node where it failed."""
+    if finding is None or finding.severity != "error" or finding.resource is None or finding.claim.over_us:
+        return False
+    return finding.node in resource_location(data, finding.resource).running
+
+
+def _with_other_troubles(data: ClusterData, answer: Answer, choice: Choice) -> Answer:
+    """Add the cause of each other trouble that goes on.  If nothing is the headline, any finding may be the clue."""
+    if choice.subject == Subject() and not answer.headline.is_healthy:
+        return answer._replace(
+            other_troubles=tuple(each for each in choice.considered if not each.claim.is_about_future)
+        )
+    causes = []
+    for subject in choice.others:
+        fault = finding_on_fault(data, subject)
+        sequels = [sequel.finding for sequel in sequels_of(data, subject, fault)]
+        causes += [each for each in (fault, *sequels) if each and each.claim.outages] or [
+            fault or next(iter(sequels), None)
+        ]
+    shown = {id(each) for each in (*choice.subject.findings, None)}
+    return answer._replace(
+        other_troubles=tuple({id(each): each for each in causes if each and id(each) not in shown}.values())
+    )
+
+
+def _with_ways_back(answer: Answer, choice: Choice) -> Answer:
+    """Add the findings of earlier incidents without whose steps a service would stay down, as after a leftover ban."""
+    own = [*choice.subject.findings, *answer.other_troubles]
+    restored = {name for finding in own if restores_service(finding) for name in finding.claim.outages}
+    down = (
+        {fact.resource for outage in choice.subject.incident.outages for fact in outage.facts}
+        if choice.subject.incident
+        else set()
+    )
+    for finding in choice.considered:
+        if restores_service(finding) and not restored.issuperset(finding.claim.outages):
+            restored.update(finding.claim.outages)
+            if down.isdisjoint(finding.claim.outages):
+                answer = answer._replace(other_troubles=(*answer.other_troubles, finding))
+            else:
+                answer = answer._replace(sequels=(*answer.sequels, Sequel(Phrase("Still in the way"), finding)))
+    return answer
+
+
+def _findings_with_steps(answer: Answer, subject: Subject) -> list[Finding]:
+    """Return the findings whose steps make the plan, the fault first."""
+    headline = answer.headline
+    sequels = (sequel.finding for sequel in answer.sequels)
+    findings = headline.finding, headline.reminder, *sequels, *explanatory_findings(subject.findings)
+    return list({id(finding): finding for finding in findings if finding}.values())
+
+
+def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], own: Incident | None) -> str | None:
+    """Return the headline of the only other incident, or how many there are."""
+    others = [each for each in incidents_of(data) if own is None or each.number != own.number]
+    if len(others) > 1:
+        return Phrase(
+            "The files show {count} incidents; choose one with --incident N.", count=f"{len(incidents_of(data)):,}"
+        )
+    if not others or others[0].lasts or others[0].begin.time_us is None:  # one that lasts is on the screen
+        return None
+    other = others[0]
+    headline = headline_of(data, Subject(other, findings_by_number(data, findings).get(other.number, ())))
+    return headline and Phrase(
+        "Another incident, at {time}: {title} (--incident {number}).",
+        time=time_formatter(data)(others[0].begin.time_us),
+        title=headline.sentence,
+        number=str(other.number),
+    )
+
+
+def _gaps(findings: Sequence[Finding], answer: Answer) -> Iterator[str]:
+    shown = set(map(id, answer.findings))
+    gaps = (each for each in findings if each.claim.topic is Topic.MISSING_DATA and id(each) not in shown)
+    return (gap.title for gap in gaps if not gap.claim.repeats_caveat and not answer.headline.is_healthy)

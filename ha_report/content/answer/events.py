@@ -1,0 +1,79 @@
+"""Shortens an account to the few events of an answer, and says what took the time."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import NOTABLE_PHASE
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole, main_links
+from ha_report.incidents.all_incidents import planned_work_of
+from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
+from ha_report.incidents.model import Incident
+from ha_report.results.finding import Basis, Finding
+from ha_report.translation import Phrase
+from reports.incident_list.entry_texts import phase_text
+from reports.summary.answer_data import StateLine
+
+MAX_EVENTS = 6  # one for each role, if the outcome is the cluster's only response
+
+
+def events_of(
+    account: IncidentAccount, state_lines: Sequence[StateLine], shown: Sequence[Finding]
+) -> tuple[AccountLink, ...]:
+    """Return the main links, without what the state lines and the findings `shown` above them say."""
+    stated = {fact for line in state_lines if line.kind in ("bad", "doubtful") for fact in line.facts}
+    shown_ids = set(map(id, shown))
+    links = [
+        link if finding and id(finding) not in shown_ids and _adds_cause(link, finding) else link._replace(title=None)
+        for link, finding in account.explained_links
+        if not _is_said_above(ExplainedLink(link, finding), stated, shown_ids)
+    ]
+    return tuple(main_links(links, MAX_EVENTS))
+
+
+def _is_said_above(explained: ExplainedLink, stated: set[str], shown_ids: Collection[int]) -> bool:
+    link, finding = explained
+    is_dated = link.time.time_us is not None
+    if link.role is LinkRole.FAULT and is_dated:
+        return False
+    if id(finding) in shown_ids:
+        return not is_dated or _is_worded_as_finding(link)
+    if is_dated:
+        return False
+    return link.role is LinkRole.FAULT or link.is_restated or stated.issuperset(link.statement.facts)
+
+
+def _is_worded_as_finding(link: AccountLink) -> bool:
+    return link.kind in (None, FactKind.FENCING_NOTIFIED)
+
+
+def _adds_cause(link: AccountLink, finding: Finding) -> bool:
+    """Say whether the title of a finding says more than its link."""
+    has_reason = finding.basis is not Basis.NONE or finding.open_question is not None
+    return has_reason and not _is_worded_as_finding(link)
+
+
+def planned_events(data: ClusterData) -> tuple[AccountLink, ...]:
+    """Return how the latest pieces of planned work began."""
+    latest = [work for work in planned_work_of(data) if work.begin.time_us][-MAX_EVENTS:]
+    openings = (account_of(data, work, (), RecoveryCourse()).links[0] for work in latest)
+    return tuple(link for link in openings if link.time.time_us)
+
+
+def notes_on_recovery(incident: Incident, course: RecoveryCourse) -> Iterator[tuple[str, str]]:
+    """Yield labels and texts: the longest phase of an outage that is over, a fence race, and the replicas."""
+    main = incident.main_outage
+    if main and main.end and (text := _longest_phase(course)):
+        yield Phrase("Why so long"), text
+    for label, statements in ((Phrase("Fence race"), course.race), (Phrase("Replication"), course.replication)):
+        if statements:
+            yield label, Phrase.joined(statement.sentence for statement in statements)
+
+
+def _longest_phase(course: RecoveryCourse) -> str | None:
+    """Return the longest phase with its reason, if it is long and the files show what it was."""
+    if course.longest is None or course.longest is PhaseKind.UNKNOWN or max(course.weights_us) < NOTABLE_PHASE:
+        return None
+    phase = Phrase("{sentence}.", sentence=phase_text(course.longest, dict(course.phases)[course.longest]))
+    return Phrase.joined([phase, *(reason.sentence for reason in course.longest_reasons)])

@@ -1,0 +1,123 @@
+"""Merges the steps of an incident into one plan: protect the data, restore the service, fix the cause, verify."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain
+
+from ha_report.results.finding import Finding, Topic
+from reports.findings.planned_steps import PlannedStep, planned_steps
+
+_MAX_FINDINGS_TO_FIX = 6  # an incident can have hundreds; all of them have their say in restoring the service
+
+
+def plan_of(
+    own: Sequence[Finding], others: Sequence[Finding], undoing: Sequence[PlannedStep], preventing: Sequence[PlannedStep]
+) -> tuple[PlannedStep, ...]:
+    """Return each step once.  `own` are the incident's findings, the fault first; `others` only restore their services.
+
+    `undoing` reverses the change that set the incident off, and `preventing` guards against a repeat.
+    """
+    remedies = [_Remedy(finding) for finding in own]
+    further = [_Remedy(finding) for finding in others]
+    ways_back = [*_way_back(remedies, undoing), *chain.from_iterable(_way_back([each], ()) for each in further)]
+    fixes = chain.from_iterable(each.of_kind("fix") for each in remedies[:_MAX_FINDINGS_TO_FIX])
+    checks = chain.from_iterable(each.of_kind("verify") for each in sorted(remedies, key=lambda each: not each.restoring))
+    protecting = chain.from_iterable(each.of_kind("protect") for each in (*remedies, *further))
+    steps = _each_once([*protecting, *ways_back, *undoing, *fixes, *preventing])
+    return (*steps, *list(checks)[:1]) if steps else ()
+
+
+def restores_service(finding: Finding) -> bool:
+    """Say whether a finding has a step that brings a service back, and not only a node."""
+    return bool(finding.workaround or (finding.restore and not finding.restores_only_nodes))
+
+
+class _Remedy:
+    """The steps of one finding, split where the service is back."""
+
+    def __init__(self, finding: Finding) -> None:
+        self.finding = finding
+        self._steps = planned_steps(finding)
+        body = [step for step in self._steps if step.kind in ("restore", "fix")]
+        end = max((index + 1 for index, step in enumerate(body) if step.kind == "restore"), default=0)
+        start = end
+        while start and body[start - 1].kind == "restore":
+            start -= 1
+        self.preparing, self.restoring = body[:start], body[start:end]
+
+    def of_kind(self, kind: str) -> list[PlannedStep]:
+        return [step for step in self._steps if step.kind == kind]
+
+    @property
+    def is_quick(self) -> bool:
+        """Whether the service can be brought back without repairing anything."""
+        return bool(self.finding.workaround) or self.finding.claim.topic is Topic.HELD_BACK
+
+
+def _way_back(remedies: Sequence[_Remedy], undoing: Sequence[PlannedStep]) -> Iterator[PlannedStep]:
+    """Yield a quick way back first.  Every known cause is removed before any failure is cleared."""
+    restoring = [each for each in remedies if each.restoring]
+    for_services = [each for each in restoring if not each.finding.restores_only_nodes]
+    repaired = [each for each in for_services if not each.is_quick]
+    steps = [step for each in for_services if each.is_quick for step in (*each.preparing, *each.restoring)]
+    if repaired:
+        steps += undoing
+        steps += _removal_of_causes(remedies, [each.finding for each in repaired])
+    is_explained = any(each.finding.basis.names_cause for each in repaired)
+    for each in repaired:
+        is_search = is_explained and not each.finding.basis.names_cause and all(map(_only_reads, each.preparing))
+        steps += [] if is_search else each.preparing  # nobody need look for a cause that another finding names
+    steps += _with_equal_sentences_joined([step for each in repaired for step in each.restoring])
+    yield from (step._replace(kind="restore") for step in steps)
+    for each in restoring:
+        if each.finding.restores_only_nodes:
+            yield from (step._replace(kind="restore", restores_only_nodes=True) for step in each.preparing)
+            yield from each.restoring
+
+
+def _removal_of_causes(remedies: Sequence[_Remedy], restoring: Sequence[Finding]) -> Iterator[PlannedStep]:
+    """Yield the first step against each known cause that restores nothing itself, such as a full disk."""
+    causes = {finding.claim.caused_by for finding in restoring} - {None}
+    for remedy in remedies:
+        finding = remedy.finding
+        is_in_the_way = bool(finding.claim.outages) or finding.claim.number in causes
+        if is_in_the_way and finding.basis.names_cause and not remedy.restoring:
+            yield from remedy.of_kind("fix")[:1]
+
+
+def _with_equal_sentences_joined(steps: Sequence[PlannedStep]) -> list[PlannedStep]:
+    """Make one step of neighbours such as the clean-ups on several nodes."""
+    joined: list[PlannedStep] = []
+    for step in steps:
+        if joined and joined[-1].sentence == step.sentence and all(map(_runs_anywhere, step.commands)):
+            commands = dict.fromkeys((*joined[-1].commands, *step.commands))
+            joined[-1] = joined[-1]._replace(commands=tuple(commands))
+        else:
+            joined.append(step)
+    return joined
+
+
+def _only_reads(step: PlannedStep) -> bool:
+    return bool(step.commands) and all(getattr(command, "effect", None) == "reads" for command in step.commands)
+
+
+def _runs_anywhere(command: str) -> bool:
+    return getattr(command, "tool", None) in ("pacemaker", "crm", "pcs")
+
+
+def _each_once(steps: Iterable[PlannedStep]) -> list[PlannedStep]:
+    """Drop the steps whose commands, or whose sentence if they have none, an earlier step has."""
+    seen: set[object] = set()
+    distinct = []
+    for step in steps:
+        keys = {_key_of(command, step) for command in step.commands} or {step.sentence}
+        if not keys <= seen:
+            seen |= {*keys, step.sentence}
+            distinct.append(step)
+    return distinct
+
+
+def _key_of(command: str, step: PlannedStep) -> tuple[str, str | None]:
+    """Return what makes two commands the same: their text, and the machine unless any will do."""
+    if _runs_anywhere(command):
+        return command, None
+    return command, getattr(command, "node", None) or step.node

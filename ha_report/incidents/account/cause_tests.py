@@ -1,0 +1,96 @@
+"""The tests that the rows of knowledge/data/links.toml name.  Each says whether one claim caused another."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from math import inf
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import agent_of, agent_type
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, CLOCK_SKEW_S, CONSEQUENCE_PRECEDES_S
+from ha_report.facts.all_facts import fact_with_id, facts_of_node
+from ha_report.facts.effects import with_effects
+from ha_report.facts.model import FactKind, order_of
+from ha_report.history.last_state import is_node_up
+from ha_report.incidents.claim_order import can_follow, seconds_between
+from ha_report.incidents.claim_subjects import (
+    affected_nodes,
+    affected_resources,
+    involves_node_loss,
+)
+from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.times import microseconds
+from ha_report.troubles.decided import trouble_of_finding
+
+
+def _absent_nodes(data: ClusterData, finding: Finding) -> set[str]:
+    sides = finding.claim.nodes if finding.claim.topic == Topic.NETWORK else ()  # a node that had left is on neither
+    return {node for node in sides or affected_nodes(data, finding) if is_node_up(data, node) is not True}
+
+
+def _is_error_on_absent_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    """Say whether the cause is an error on an absent node.
+
+    It must precede an event, but a state can have a cause from any time.
+    """
+    is_state = effect.time is None or effect.claim.depth == Depth.STATE or effect.claim.topic == Topic.HELD_BACK
+    is_in_time = is_state or can_follow(cause, effect, CLOCK_SKEW_S, inf)
+    if cause.claim.over_us and (is_state or (effect.time and microseconds(effect.time) > cause.claim.over_us)):
+        return False
+    return is_in_time and cause.severity == "error" and cause.node in _absent_nodes(data, effect)
+
+
+def _is_about_unexplained_resource(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    if effect.resource is None or effect.symptom is not None or effect.claim.depth > Depth.FAILURE:
+        return False
+    is_named = base_name(effect.resource) in affected_resources(data, cause)
+    return cause.node == effect.resource or (cause.node == effect.node and is_named)
+
+
+def _is_right_after_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    """Say whether the cause hit a node just before its loss.  One incident can have several losses of that node."""
+    is_right_after = can_follow(cause, effect) and seconds_between(cause, effect) <= CONSEQUENCE_PRECEDES_S
+    return is_right_after and cause.node in affected_nodes(data, effect)
+
+
+def _led_to_its_fencing(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    """Say whether the node's last fencing before the effect followed from the facts of the cause."""
+    if cause.node != effect.node or not (effect.time and can_follow(cause, effect)):
+        return False
+    fencings = (fact_with_id(data, fact_id).kind is FactKind.FENCED for fact_id in cause.claim.facts)
+    if cause.claim.is_cause_unknown and any(fencings):  # it only says that the node was fenced
+        return False
+    latest_us = microseconds(effect.time) + CLOCK_SKEW
+    requests = facts_of_node(data, effect.node, FactKind.FENCING_REQUESTED) if effect.node else []
+    request = next((fact for fact in reversed(requests) if order_of(fact) <= latest_us), None)
+    if request and request.follows and cause.claim.facts:
+        return request in with_effects(data, (fact_with_id(data, fact_id) for fact_id in cause.claim.facts))
+    return involves_node_loss(data, cause)
+
+
+def _is_unexplained_later_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    is_unexplained = effect.claim.is_cause_unknown and effect.symptom is None and cause.severity == "error"
+    return is_unexplained and cause.node in affected_nodes(data, effect) and can_follow(cause, effect)
+
+
+def _is_storage_after_split_brain(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    trouble = trouble_of_finding(data, cause)
+    if not (trouble and any(event.kind == "drbd-split-brain" for event in trouble.reports)):
+        return False
+    is_storage = effect.resource and agent_type(agent_of(data, effect.resource)) in ("Filesystem", "drbd")
+    is_in_time = not (cause.time and effect.time) or can_follow(cause, effect, CLOCK_SKEW_S, inf)
+    return bool(is_storage) and is_in_time and effect.claim.is_cause_unknown
+
+
+TESTS: dict[str, Callable[[ClusterData, Finding, Finding], bool]] = {
+    "always": lambda _data, _cause, _effect: True,
+    "a_node_is_absent": lambda data, _cause, effect: bool(_absent_nodes(data, effect)),
+    "cause_on_absent_node": lambda data, cause, effect: cause.node in _absent_nodes(data, effect),
+    "error_on_absent_node": _is_error_on_absent_node,
+    "about_unexplained_resource": _is_about_unexplained_resource,
+    "right_after_on_its_node": _is_right_after_on_its_node,
+    "unexplained_later_on_its_node": _is_unexplained_later_on_its_node,
+    "storage_after_split_brain": _is_storage_after_split_brain,
+    "led_to_its_fencing": _led_to_its_fencing,
+}

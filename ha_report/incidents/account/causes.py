@@ -1,0 +1,104 @@
+"""Links each claim to the one that caused it.  The account follows these links back to the fault."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from math import inf
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.nodes.node_paths import path_ancestors
+from ha_report.cluster.time_tolerances import CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.incidents.account.cause_tests import TESTS
+from ha_report.incidents.claim_order import can_follow, quoted_messages, seconds_between
+from ha_report.knowledge.base import causal_links
+from ha_report.knowledge.confidence import finding_rank
+from ha_report.logs.lines.named_things import Message
+from ha_report.results.finding import Finding, Topic
+from ha_report.times import microseconds
+
+
+def with_causes(data: ClusterData, claims: Mapping[int, Finding]) -> dict[int, Finding]:
+    """Return the claims, by their numbers, each with the number of its cause.  No claim's own cause is revised."""
+    linked = dict(claims)
+    for effect, cause in _causes(data, claims):
+        claim = linked[effect].claim
+        linked[effect] = linked[effect]._replace(claim=claim._replace(caused_by=cause))
+        if claim.is_cause_unknown and claim.topic is Topic.FAULT:
+            linked[cause] = _with_outages(linked[cause], claim.outages)
+    return linked
+
+
+def _with_outages(cause: Finding, outages: Iterable[str]) -> Finding:
+    """Add to a cause that still holds what its otherwise unexplained effect keeps down."""
+    if cause.claim.over_us is not None:
+        return cause
+    return cause._replace(claim=cause.claim._replace(outages=tuple(sorted({*cause.claim.outages, *outages}))))
+
+
+def _causes(data: ClusterData, claims: Mapping[int, Finding]) -> Iterator[tuple[int, int]]:
+    """Yield each claim that has a cause, with the most confident one.
+
+    Causes come from the link table, or from a faulty path or address that the claim's messages mention.
+    """
+    by_object: dict[tuple[str | None, str], list[int]] = defaultdict(list)
+    by_id: dict[str | None, list[int]] = defaultdict(list)
+    for number, finding in claims.items():
+        by_id[finding.rule].append(number)
+        by_id[finding.symptom].append(number)
+        for object_name in _faulty_objects(data, finding):
+            by_object[finding.node, object_name].append(number)
+    for target, effect in claims.items():
+        sources = [
+            source
+            for link in causal_links()
+            if effect.rule in link.effects
+            for name in link.causes
+            for source in by_id.get(name, ())
+            if source != target and TESTS[link.test](data, claims[source], effect)
+        ]
+        object_sources = (
+            source
+            for object_name in _mentioned_objects(effect)
+            for source in by_object.get((effect.node, object_name), ())
+        )
+        sources += [source for source in object_sources if _was_broken_then(data, claims[source], effect)]
+        if sources:
+            yield target, min(sources, key=lambda source: (finding_rank(claims[source].confidence), source))
+
+
+def _faulty_objects(data: ClusterData, finding: Finding) -> list[str]:
+    """Return the mount point or address that a failed resource provides, and the object proved to be faulty."""
+    if finding.severity != "error" or finding.claim.topic is not Topic.FAULT:
+        return []
+    objects = [finding.claim.faulty]
+    if finding.resource and (parameters := parameters_of(data, base_name(finding.resource))):
+        objects = [parameters.get("directory"), parameters.get("ip"), *objects]
+    return [name for name in objects if name]
+
+
+def _mentioned_objects(finding: Finding) -> Iterator[str]:
+    """Yield the addresses, paths and parent directories in the messages of a failure that has no proven fault."""
+    if not finding.resource or finding.claim.faulty:
+        return
+    for message in map(Message, quoted_messages(finding)):
+        yield from map(str, message.addresses)
+        yield from (part for path in message.paths for part in path_ancestors(path) if part != "/")
+
+
+def _was_broken_then(data: ClusterData, cause: Finding, effect: Finding) -> bool:
+    """Say whether the cause was present when the effect began.
+
+    A monitor can notice a fault later than a service does.  A stop that fails later is part of the recovery.
+    """
+    operations = {fact_with_id(data, fact_id).detail for fact_id in cause.claim.facts}
+    if seconds_between(cause, effect) < 0 and operations and operations <= {None, "stop"}:
+        return False
+    is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
+    # A shared object ties services that no constraint does, and that therefore have separate incidents.
+    is_near = -CONSEQUENCE_PRECEDES_S <= seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
+    is_in_time = is_near or can_follow(cause, effect, CONSEQUENCE_PRECEDES_S)
+    return cause.resource != effect.resource and is_in_time and not is_over

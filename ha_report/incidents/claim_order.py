@@ -1,0 +1,39 @@
+"""Compares two claims by their times and their incidents."""
+
+from __future__ import annotations
+
+from math import inf
+
+from ha_report.cluster.time_tolerances import CONSEQUENCE_FOLLOWS_S
+from ha_report.results.finding import Finding
+
+
+def quoted_messages(finding: Finding) -> list[str]:
+    """Return the messages of programs that a finding quotes."""
+    return [part.words for part in finding.parts if part.words]
+
+
+def are_of_different_incidents(first: Finding, second: Finding) -> bool:
+    """Say whether both claims belong to incidents, and share none."""
+    own, other = first.claim.incidents, second.claim.incidents
+    return bool(own and other) and set(own).isdisjoint(other)
+
+
+def can_follow(cause: Finding, effect: Finding, lead_s: float = 0, within_s: float = CONSEQUENCE_FOLLOWS_S) -> bool:
+    """Say whether an effect follows a cause in the same incident.  It may be noticed up to `lead_s` earlier.
+
+    Only if one of them belongs to no incident does `within_s` decide instead.
+    """
+    seconds = seconds_between(cause, effect)
+    if seconds < -lead_s:
+        return False
+    if cause.claim.incidents and effect.claim.incidents:
+        return not are_of_different_incidents(cause, effect)
+    return seconds <= within_s
+
+
+def seconds_between(first: Finding, second: Finding) -> float:
+    """Return the seconds from the first claim to the second, or minus infinity if either has no time."""
+    if first.time and second.time:
+        return (second.time - first.time).total_seconds()
+    return -inf

@@ -1,0 +1,74 @@
+"""The answer as plain data.  Every output lays it out or shortens it, and adds no sentence about the cluster."""
+
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Evidence
+from ha_report.incidents.account.model import AccountLink
+from ha_report.results.finding import Finding
+from ha_report.translation import Phrase
+from reports.findings.planned_steps import PlannedStep
+
+
+class StateLine(NamedTuple):
+    """One of the state lines above the headline: "Down: web, since 21:16:49"."""
+
+    kind: str  # "bad", "doubtful", "good", "plain"; "source" for the time; "caveat" for a doubt about the input
+    label: str | None
+    text: str | None
+    facts: tuple[str, ...] = ()  # ids of the facts that it states
+
+    @property
+    def full_text(self) -> str:
+        """The whole line, including its label."""
+        if self.label and self.text:
+            return Phrase("{label}: {text}", label=self.label, text=self.text)
+        return self.label or self.text or ""
+
+
+class Headline(NamedTuple):
+    """What failed, where and why."""
+
+    sentence: str
+    severity: str  # "error", "warning", "notice"
+    confidence: str | None  # None: no rule found a cause
+    cause: str | None  # a few more sentences
+    finding: Finding | None  # the source of the sentence, if it is from a rule
+    evidence: tuple[Evidence, ...] = ()
+    is_healthy: bool = False  # a status output shows that all is well
+    reminder: Finding | None = None  # of a healthy cluster: what an administrator may want to end, such as a standby
+
+
+class Sequel(NamedTuple):
+    """A further trouble of the headline's incident that is not over."""
+
+    label: str  # "Still in the way"
+    finding: Finding
+
+
+class Answer(NamedTuple):
+    """What is down, why, and what to do."""
+
+    incident: int | None  # the number of the incident that it is about
+    state_lines: tuple[StateLine, ...]
+    risk_lines: tuple[StateLine, ...]  # what still runs, and what protection is gone
+    headline: Headline  # on the fault of the incident
+    sequels: tuple[Sequel, ...] = ()
+    other_troubles: tuple[Finding, ...] = ()  # that hold now, outside the incident
+    # A monitoring plugin needs none of the following.
+    data_warnings: tuple[str, ...] = ()
+    events: tuple[AccountLink, ...] = ()  # a link keeps its `title` only if that is to be printed
+    notes: tuple[tuple[str, str], ...] = ()  # labels and texts: the longest phase, a fence race, the replicas
+    plan: tuple[PlannedStep, ...] = ()
+    other_incidents: str | None = None  # a sentence
+    gaps: tuple[str, ...] = ()  # what the files lack
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        """The findings that it shows, the headline's first."""
+        own = self.headline.finding, *(sequel.finding for sequel in self.sequels)
+        return *(finding for finding in own if finding), *self.other_troubles
+
+    @property
+    def leading_finding(self) -> Finding | None:
+        """The headline's finding.  If no rule explains the fault, that on what came of it."""
+        return self.headline.finding or next((sequel.finding for sequel in self.sequels), None)

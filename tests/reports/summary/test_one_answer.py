@@ -1,0 +1,91 @@
+"""Two laws of the answer, on every stored case and without exceptions.  They need no labels."""
+
+import json
+import re
+
+import pytest
+
+from ha_report.history.last_state import is_down_now
+from reports.exports import verdict_json
+from reports.findings.labelled_parts import short_title
+from reports.findings.planned_steps import planned_steps
+from reports.markdown import ticket
+from reports.markdown.finding import prose
+from reports.postmortem import as_markdown
+from reports.terminal import brief_view, default_view, full_view
+from reports.terminal.style import Terminal
+from reports.text.control_characters import one_line
+from reports.text.language import ENGLISH
+from tests.support.all_cases import FOLDERS, OWN, Diagnosed, each_case
+from tests.support.cluster_data import data_of
+from tests.support.paths import ROOT
+
+START_OF_TITLE = 60  # characters; a row or a short screen may leave out the middle of a long quotation
+
+
+def squeezed(*lines):
+    return re.sub(r"\s", "", "".join(lines))
+
+
+def one_fault(report):
+    """All outputs name the fault of the incident's account."""
+    report = report.in_local_time
+    for each in (report, *map(report.on_tab, report.tabs)):
+        entry, sentence = each.main_incident, each.headline.sentence
+        if entry is None:
+            continue
+        fault = next(link for link in entry.account if link.role.value == "fault")
+        if (fault.title or entry.full_title) != sentence or entry.full_title != sentence:
+            yield f"the headline is {sentence!r}, the account has {fault.title!r}, and the list {entry.full_title!r}"
+    if report.main_incident is None:
+        return
+    sentence = report.headline.sentence
+    start = squeezed(one_line(short_title(sentence)[:START_OF_TITLE].partition("…")[0]))
+    outputs = {
+        "show": default_view.lines(report, Terminal()),
+        "show --brief": brief_view.lines(report, Terminal()),
+        "show --all": full_view.lines(report, colour=False),
+        "the verdict": [one_line(json.loads(verdict_json.render(report))["headline"])],
+    }
+    yield from (f"{name} lacks the headline" for name, lines in outputs.items() if start not in squeezed(*lines))
+    if f"# {prose(sentence, ENGLISH)}" not in ticket.render(report):
+        yield "report.md lacks the headline"
+    if not names_fault(report, as_markdown.render(report)):
+        yield "the postmortem lacks the headline"
+
+
+def names_fault(report, postmortem):
+    """The postmortem has all words of the headline that are no names, as it leaves out those of people."""
+    words = re.findall(r"\b[a-z]{4,}\b", getattr(report.headline.sentence, "template", None) or "")
+    literal = [word for word in words if f"{{{word}" not in report.headline.sentence.template]
+    return all(word in postmortem for word in literal)
+
+
+def way_back(case):
+    """If any finding knows a step that restores a service that is down, the default screen has such a step."""
+    report, known = case.report.in_local_time, {}
+    for finding in report.findings:
+        steps = [step for step in planned_steps(finding) if step.kind == "restore" and not step.restores_only_nodes]
+        for name in finding.claim.outages if steps else ():
+            known.setdefault(name, []).append(steps[-1].commands or (steps[-1].sentence,))
+    for width in (80, 200):
+        screen = squeezed(*default_view.lines(report, Terminal(width=width))).replace("$#", "$")
+        screen = screen.replace("<", "").replace(">", "")
+        for name, ways in known.items():
+            lines = [squeezed(one_line(line)).replace("<", "").replace(">", "") for way in ways for line in way]
+            if is_down_now(case.data, name) and not any(line in screen for line in lines):
+                yield f"at {width} columns, no step restores {name}: {ways}"
+
+
+@each_case(dict.fromkeys([*OWN, *FOLDERS]))
+def test_all_outputs_name_one_fault_and_the_screen_has_the_way_back(case):
+    if case.data:
+        assert [*one_fault(case.report), *way_back(case)] == []
+
+
+@pytest.mark.sweeps
+@pytest.mark.parametrize("folder", sorted(ROOT.glob("tests/data/*/*/in")), ids=lambda path: "/".join(path.parts[-3:-1]))
+def test_both_laws_hold_on_the_bundles_from_the_lab(folder):
+    with data_of(folder) as data:
+        case = Diagnosed(folder, data)
+        assert [*one_fault(case.report), *way_back(case)] == []
