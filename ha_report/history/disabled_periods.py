@@ -135,5 +135,6 @@ def resources_lost_by_rollback(data: ClusterData) -> dict[str, tuple[Revision, R
 
 
 def _lists_all_resources(status: ClusterStatus) -> bool:
-    """Say whether a status has every resource that is configured: a part of a CIB has no DC."""
-    return status.is_cib and status.snapshot.cluster.dc is not None and status.time_us is not None
+    """Say whether a status shows every resource that is configured: a part of a CIB has no DC."""
+    is_whole_cib = status.is_cib and status.snapshot.cluster.dc is not None and not status.snapshot.is_cut_off
+    return is_whole_cib and status.time_us is not None

@@ -101,6 +101,16 @@ def test_a_cut_cib_takes_nothing_down_and_is_not_rehearsed(tmp_path):
     assert "Rehearsed" in audited(tmp_path)
 
 
+def test_a_cut_cib_does_not_overrule_the_status_beside_it(tmp_path):
+    stopped = CIB.replace("start", "stop")
+    for part in beginnings(stopped):
+        write(
+            tmp_path, {"beta/cib.xml": part, "beta/crm_mon.txt": STATUS, "beta/messages": FAILED.replace("19:", "10:")}
+        )
+        status, text = shown(tmp_path)
+        assert (status, "Down now: web" in text, "deleted" in text) == (3, True, False), part
+
+
 def test_two_node_is_read_from_what_corosync_has_loaded(tmp_path):
     dump = "quorum.provider (str) = corosync_votequorum\nruntime.members.1.status (str) = joined\n"
     for value in (0, 1):
