@@ -74,6 +74,56 @@ def test_a_constant_skew_changes_no_incident_and_no_downtime(morning, seconds):
     assert "Members left: 1" in run("lines", morning, "--from", "2026-12-28T13:52:36Z", "--to", "2026-12-28T13:52:39Z")
 
 
+def shift_journal(journal, seconds, since=""):
+    def shifted(match):
+        return (datetime.fromisoformat(match[0]) + timedelta(seconds=seconds * (match[0] >= since))).isoformat()
+
+    journal.write_text(re.sub(r"(?m)^\S{19}", shifted, journal.read_text()))
+
+
+def shift_reported_failures(folder, seconds):
+    """Shift the times at which the scheduler says that operations failed; the node that ran them dated them."""
+
+    def shifted(match):
+        time = datetime.fromisoformat(f"2026-12-28T{match[1]}") + timedelta(seconds=seconds)
+        return f" at {time:%b %d %H:%M:%S %Y}"
+
+    for journal in folder.glob("*/journal.log"):
+        journal.write_text(re.sub(r" at Dec 28 (\S{8}) 2026", shifted, journal.read_text()))
+
+
+def test_a_failure_is_not_shifted_beyond_the_line_that_reports_it(morning):
+    for log in morning.glob("*/pacemaker.log"):
+        log.unlink()
+    shift_journal(morning / "node01" / "journal.log", -1_798_400_000)
+    with data_of(morning) as data:
+        assert {instant(fact.begin.latest_us).year for each in incidents_of(data) for fact in each.troubles} == {2026}
+
+
+@pytest.mark.parametrize("node", ["node01", "node02"])
+@pytest.mark.parametrize("seconds", [1200, -9 * 3600, -1_798_400_000], ids=["20 min", "local time", "1970"])
+def test_a_clock_that_is_far_off_is_named_and_changes_no_downtime(morning, node, seconds):
+    for log in morning.glob("*/pacemaker.log"):
+        log.unlink()
+    expected = figures(morning)[0]
+    shift_journal(morning / node / "journal.log", seconds)
+    if node == "node01":
+        shift_reported_failures(morning, seconds)
+    assert figures(morning)[0] == expected
+    with data_of(morning) as data:
+        assert "the clocks on" in data.caveats[-1]
+        assert instant(data.window_us[0]).year == 2026
+
+
+def test_a_clock_that_stood_still_while_its_node_was_off_is_not_corrected(morning):
+    for log in morning.glob("*/pacemaker.log"):
+        log.unlink()
+    shift_journal(morning / "node02" / "journal.log", 1200, since="2026-12-28T13:53:00")
+    with data_of(morning) as data:
+        assert not data.clock_shifts
+        assert "differed by 20 min" in data.caveats[-1]
+
+
 def test_a_skew_that_began_with_a_boot_is_named_but_not_corrected(morning):
     shift_clock(morning / "node01", 30, since="13:52:40")
     with data_of(morning) as data:

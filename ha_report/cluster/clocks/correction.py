@@ -9,6 +9,7 @@ from ha_report.cluster.clocks.steps import steps_in_running_cluster
 from ha_report.cluster.cluster_data import Readings
 from ha_report.cluster.model.configuration import MachineFacts
 from ha_report.cluster.model.core import Event, InputFile, OperationRecord, Snapshot
+from ha_report.cluster.time_tolerances import LARGE_CLOCK_SKEW
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import duration_text, offset_text
@@ -43,19 +44,29 @@ def _nearest_to_collector(readings: Readings) -> list[str]:
 
 def _shifted_readings(readings: Readings, shifts: _Shifts) -> Readings:
     owners = {file.path: file.node for file in readings.inputs}
-    writers = {(event.file, event.line): event.writer for event in readings.events}
-
-    def clock_of(record: OperationRecord) -> str | None:
-        return record.node if record.moment == "start" else writers.get(record.source, record.node)
+    lines = {(event.file, event.line): event for event in readings.events}
 
     return replace(
         readings,
         events=[event._replace(time_us=_add(event.time_us, shifts.get(event.writer, 0))) for event in readings.events],
-        records=[_shifted(record, shifts.get(clock_of(record), 0)) for record in readings.records],
+        records=[_shifted(record, _shift_of(record, lines.get(record.source), shifts)) for record in readings.records],
         facts=[_shifted(file, shifts.get(file.node, 0)) for file in readings.facts],
         inputs=[_shifted_input(file, shifts.get(file.node, 0)) for file in readings.inputs],
         snapshots=[_shifted_snapshot(snapshot, owners.get(snapshot.file), shifts) for snapshot in readings.snapshots],
     )
+
+
+def _shift_of(record: OperationRecord, line: Event | None, shifts: _Shifts) -> int:
+    """Return the shift of the clock that dated a record; none if the record would then be later than its own line."""
+    if line is None:
+        return shifts.get(record.node, 0)
+    if record.moment != "start":
+        return shifts.get(line.writer, 0)
+    shift_us = shifts.get(record.node, 0)
+    latest_us = _add(line.time_us, shifts.get(line.writer, 0) + LARGE_CLOCK_SKEW)
+    if record.time_us is not None and latest_us is not None and record.time_us <= latest_us < record.time_us + shift_us:
+        return 0
+    return shift_us
 
 
 def _add(time_us: int | None, shift_us: int) -> int | None:

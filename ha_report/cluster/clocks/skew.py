@@ -1,5 +1,6 @@
 """Measures how far the nodes' clocks differ, by the messages that all members log at the same moment."""
 
+from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
@@ -7,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import known_times, untimed_first
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, ONE_MOMENT, ROUNDING, ZONE_STEP
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
 from ha_report.times import SECOND
 
 _SHARED_KINDS = frozenset({"membership", "cib-diff", "fail-count", "fencing-result"})
@@ -15,6 +16,7 @@ _CLOCK_MAY_CHANGE = ("booted", "stack-started", "clock-stepped")
 _AT_WORK = ("operation-result", "controller-state", "dc-set")
 _MIN_AGREEMENT = 0.75  # a node that stalls or joins logs some messages late
 _MAX_CANDIDATES = 5  # for the reference
+_FIRST_PLAUSIBLE_US = 1_072_915_200 * SECOND  # 2004; a clock without its battery starts in 1970, 1980 or 2000
 
 _Times = dict[object, list[int]]  # of one node, by message
 
@@ -37,6 +39,7 @@ def clock_skews(events: Sequence[Event], trusted: Sequence[str] = ()) -> list[Cl
     """Return the nodes whose clocks differ from those of most others.  In a tie, the first of `trusted` is right."""
     times = _shared_messages(events)
     candidates = [node for node in dict.fromkeys([*trusted, *sorted(times)]) if node in times]
+    candidates.sort(key=lambda node: _was_never_set(times[node]))
     choices = []
     for reference in candidates[:_MAX_CANDIDATES]:
         skews = list(_skews_from(reference, times, events))
@@ -44,6 +47,10 @@ def clock_skews(events: Sequence[Event], trusted: Sequence[str] = ()) -> list[Cl
             return []
         choices.append(skews)
     return min(choices, key=len, default=[])
+
+
+def _was_never_set(times: _Times) -> bool:
+    return min(each[0] for each in times.values()) < _FIRST_PLAUSIBLE_US
 
 
 def _shared_messages(events: Sequence[Event]) -> dict[str, _Times]:
@@ -74,10 +81,9 @@ def _skews_from(reference: str, times: dict[str, _Times], events: Sequence[Event
         behind_us = lasting[len(lasting) // 2]
         first_us, last_us = samples[0].time_us, samples[-1].time_us
         is_correctable = (
-            abs(behind_us) <= LARGE_CLOCK_SKEW
-            and _is_constant(samples, behind_us)
-            and not _may_have_changed(events, node, first_us, last_us)
-            and not _may_have_changed(events, reference, first_us + behind_us, last_us + behind_us)
+            _is_constant(samples, behind_us)
+            and not _may_have_changed(events, node, (first_us, last_us), behind_us)
+            and not _may_have_changed(events, reference, (first_us + behind_us, last_us + behind_us), -behind_us)
         )
         yield ClockSkew(node, reference, round(behind_us / SECOND) * SECOND, is_correctable)
 
@@ -86,8 +92,7 @@ def _samples(own: _Times, reference: _Times) -> Iterator[_Sample]:
     for message, times in own.items():
         if len(times) == len(reference.get(message, ())):  # so that their order pairs them, without a clock
             for own_us, reference_us in zip(times, reference[message], strict=True):
-                if abs(reference_us - own_us) < ZONE_STEP:
-                    yield _Sample(own_us, reference_us - own_us)
+                yield _Sample(own_us, reference_us - own_us)
 
 
 def _confirms_skew(earlier: _Sample, later: _Sample) -> bool:
@@ -101,9 +106,37 @@ def _is_constant(samples: Sequence[_Sample], behind_us: int) -> bool:
     return agree[0] and agree[-1] and sum(agree) >= _MIN_AGREEMENT * len(agree)
 
 
-def _may_have_changed(events: Sequence[Event], node: str, first_us: int, last_us: int) -> bool:
+def _may_have_changed(events: Sequence[Event], node: str, sampled: tuple[int, int], behind_us: int) -> bool:
     """Say whether a node also worked beyond a restart or a step of its clock, where no sample reaches."""
-    changes = known_times(event for event in events if event.kind in _CLOCK_MAY_CHANGE and event.writer == node)
-    work = known_times(event for event in events if event.kind in _AT_WORK and event.writer == node)
+    first_us, last_us = sampled
+    own = [event for event in events if event.writer == node]
+    work = sorted(known_times(event for event in own if event.kind in _AT_WORK))
+    losses = sorted(time_us - behind_us for time_us in known_times(_losses_of(node, events)))
     begin_us, end_us = min(work, default=first_us), max(work, default=last_us)
-    return any(begin_us < time_us <= first_us or last_us + ONE_MOMENT < time_us < end_us for time_us in changes)
+    for change in own:
+        if change.kind not in _CLOCK_MAY_CHANGE or change.time_us is None:
+            continue
+        if last_us + ONE_MOMENT < change.time_us < end_us:
+            return True
+        if begin_us < change.time_us <= first_us:
+            is_restart = change.kind != "clock-stepped"
+            if not (is_restart and _kept_its_skew(work, losses, change.time_us, behind_us)):
+                return True
+    return False
+
+
+def _losses_of(node: str, events: Sequence[Event]) -> Iterator[Event]:
+    """Yield the lines in which other nodes lose a node."""
+    for event in events:
+        if event.kind == "node-state" and event.value == "lost" and event.node == node != event.writer:
+            yield event
+
+
+def _kept_its_skew(work: Sequence[int], losses: Sequence[int], restart_us: int, behind_us: int) -> bool:
+    """Say whether a clock was about as far off before a restart: the others lost the node in a gap far below the skew.
+
+    All times are by the node's clock, and in order.
+    """
+    last_work_us = work[max(bisect_left(work, restart_us) - 1, 0)]
+    is_lost_in_gap = bisect_left(losses, last_work_us - ROUNDING) < bisect_left(losses, restart_us + ROUNDING)
+    return is_lost_in_gap and restart_us - last_work_us < abs(behind_us) / 2
