@@ -1,13 +1,11 @@
 """Prepares the files with measures to be parsed on demand: of a month of sar, a report needs a few hours."""
 
-from collections.abc import Iterable
 from datetime import tzinfo
 from functools import partial
 from importlib import import_module
 from pathlib import Path
 
-from ha_report.cluster.cluster_data import ALL_TIMES, MetricFile, Window
-from ha_report.cluster.model.metrics import Metric
+from ha_report.cluster.cluster_data import ALL_TIMES, MetricFile, SamplesIn
 from ha_report.cluster.time_tolerances import RECORDER_REACH, SAR_REACH
 from parsers.documents import MAX_DOCUMENT_BYTES
 from parsers.file_kinds import BundleFile
@@ -19,7 +17,7 @@ from parsers.text.file_head import read_beginning
 def metric_file(file: BundleFile, zone: tzinfo) -> MetricFile:
     """Return the means to read a file whose format is one of METRIC_READERS."""
     name, text_format = file.input.path, file.input.format or ""
-    text, parse = partial(_text_of, file.found.path), partial(_parse, text_format, name, zone)
+    text, parse = partial(_text_of, file.found.path), partial(_parse, text_format, name, zone, file.input.node)
     if text_format == SAR:
         return MetricFile(text, parse, period_of_daily_file(file.head, name, zone), SAR_REACH)
     return MetricFile(text, parse, ALL_TIMES, RECORDER_REACH)
@@ -29,7 +27,7 @@ def _text_of(path: Path) -> str:
     return read_beginning(path, MAX_DOCUMENT_BYTES)[0].decode("utf-8", "replace")
 
 
-def _parse(text_format: str, file: str, zone: tzinfo, text: str, window: Window) -> Iterable[Metric]:
+def _parse(text_format: str, file: str, zone: tzinfo, node: str | None, text: str) -> SamplesIn:
     module, _, function = METRIC_READERS[text_format].rpartition(".")
-    samples: Iterable[Metric] = getattr(import_module(f"parsers.{module}"), function)(text, file, zone, window)
-    return samples
+    samples_in: SamplesIn = getattr(import_module(f"parsers.{module}"), function)(text, file, zone, node)
+    return samples_in

@@ -46,8 +46,8 @@ SYSTEM_READERS = {
 }
 # Formats with samples of measures; see ha_report/cluster/model/metrics.py.
 METRIC_READERS = {
-    SAR: "system.sar.metrics",
-    "system-recorder": "system.recorder_samples.metrics",
+    SAR: "system.sar.read_samples",
+    "system-recorder": "system.recorder_samples.read_samples",
 }
 # The readers of these also take the node's time.
 FORMATS_WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")

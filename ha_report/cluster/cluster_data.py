@@ -83,11 +83,14 @@ class FileFacts(NamedTuple):
     facts: NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
 
 
+SamplesIn = Callable[[Window], Iterable["Metric"]]  # gives the samples of one file that meet a period
+
+
 class MetricFile(NamedTuple):
     """A file with measures of a node, which is read and parsed on demand."""
 
     text: Callable[[], str]
-    parse: Callable[[str, Window], Iterable[Metric]]
+    parse: Callable[[str], SamplesIn]
     period: Window  # no sample lies outside
     reach_us: int  # how far to look back for what is usual
 

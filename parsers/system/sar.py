@@ -9,10 +9,10 @@ Sources: sar(1), and the expected outputs in sysstat's tests.
 import re
 from collections.abc import Callable, Iterator, Sequence
 from datetime import datetime, timezone, tzinfo
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Window
+from ha_report.cluster.cluster_data import SamplesIn, Window
 from ha_report.cluster.model.metrics import Metric
 from ha_report.cluster.time_tolerances import SAR_DAY
 from ha_report.times import MONTHS, SECOND, microseconds
@@ -71,6 +71,11 @@ class _Row(NamedTuple):
     end_us: int
     line: int
     cells: dict[str, str]
+
+
+def read_samples(text: str, file: str, zone: tzinfo, _node: str | None) -> SamplesIn:
+    """Return the look-up of a text's samples.  It parses the rows of each period anew, as a file has only one day."""
+    return partial(metrics, text, file, zone)
 
 
 def metrics(text: str, file: str, zone: tzinfo, window: Window) -> Iterator[Metric]:

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from functools import cache
 
 from ha_report.cluster.canonical_names import aliases_among
-from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
+from ha_report.cluster.cluster_data import ClusterData, SamplesIn, Window, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.metrics import Metric
@@ -27,13 +27,12 @@ def series_around(data: ClusterData, node: str, time_us: int) -> Iterator[list[M
 
 @per_cluster
 def _series(data: ClusterData, node: str, reach_us: int, window: Window) -> list[list[Metric]]:
-    begin_us, end_us = _on_any_clock(data, window)
     files = (
         file
         for file, owner in _nodes_of_files(data).items()
         if owner in (node, None)
         and data.metric_files[file].reach_us == reach_us
-        and data.metric_files[file].period.meets(begin_us or START_OF_TIME, end_us or END_OF_TIME)
+        and _may_have_samples(data, file, window)
     )
     samples = _in_order(sample for file in files for sample in _samples(data, file, window) if sample.node == node)
     return list(grouped(samples, lambda sample: (sample.measure, sample.device)).values())
@@ -52,8 +51,7 @@ def _samples(data: ClusterData, file: str, window: Window) -> Iterator[Metric]:
     def node_of(host: str | None) -> str | None:
         return _nodes_of_files(data)[file] or (host and aliases_among([host], nodes).get(host, host))
 
-    source = data.metric_files[file]
-    for sample in source.parse(source.text(), _on_any_clock(data, window)):
+    for sample in _parsed(data, file)(_on_clock_of(data, file, window)):
         node = node_of(sample.node)
         shift_us = data.clock_shifts.get(node or "", 0)
         begin_us, end_us = sample.begin_us + shift_us, sample.end_us + shift_us
@@ -62,10 +60,24 @@ def _samples(data: ClusterData, file: str, window: Window) -> Iterator[Metric]:
             yield sample._replace(node=node, begin_us=begin_us, end_us=end_us) if is_changed else sample
 
 
-def _on_any_clock(data: ClusterData, window: Window) -> Window:
-    """Widen a window by the largest correction of a clock, as the files have each node's own times."""
-    margin_us = max(map(abs, data.clock_shifts.values()), default=0)
-    return Window(window.begin_us and window.begin_us - margin_us, window.end_us and window.end_us + margin_us)
+@per_cluster
+def _parsed(data: ClusterData, file: str) -> SamplesIn:
+    source = data.metric_files[file]
+    return source.parse(source.text())
+
+
+def _may_have_samples(data: ClusterData, file: str, window: Window) -> bool:
+    begin_us, end_us = _on_clock_of(data, file, window)
+    return data.metric_files[file].period.meets(begin_us or START_OF_TIME, end_us or END_OF_TIME)
+
+
+def _on_clock_of(data: ClusterData, file: str, window: Window) -> Window:
+    """Return a window by the clock of a file's node; if that is unknown, one that covers it by any node's clock."""
+    node = _nodes_of_files(data)[file]
+    shifts_us = [data.clock_shifts.get(node, 0)] if node else [0, *data.clock_shifts.values()]
+    return Window(
+        window.begin_us and window.begin_us - max(shifts_us), window.end_us and window.end_us - min(shifts_us)
+    )
 
 
 def _in_order(samples: Iterable[Metric]) -> list[Metric]:
