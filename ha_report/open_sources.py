@@ -137,14 +137,14 @@ def _unpack_relevant(path: Path, into: Path, limits: UnpackLimits, *, whole: boo
     if whole:
         return unpack(path, into, limits), Counter()
     choice = MemberChoice()
-    archive = unpack(path, into, limits, choice.wants)
+    archive = unpack(path, into, limits, choice.wants, choice.skips)
     if not choice.layouts_match(into):
         shutil.rmtree(into)
         return unpack(path, into, limits), Counter()
     if needed := {target for link, target in archive.dangling.items() if choice.skips(target) and choice.follows(link)}:
         shutil.rmtree(into)
         choice = MemberChoice(needed)
-        archive = unpack(path, into, limits, choice.wants)
+        archive = unpack(path, into, limits, choice.wants, choice.skips)
     # Links met before the layout was recognised dangle if their targets were skipped; do not report them.
     links = (member for member in archive.refused if member.name.removeprefix("./") in archive.dangling)
     unrelated = {member for member in links if not choice.wants(member.name.removeprefix("./"))}

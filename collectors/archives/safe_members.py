@@ -5,6 +5,7 @@ tarfile and zipfile only parse the archive.  Everything before any damage is kep
 
 import errno
 import os
+import shutil
 import tarfile
 import unicodedata
 from abc import ABC, abstractmethod
@@ -15,9 +16,10 @@ from posixpath import normpath
 from typing import Any, NamedTuple
 
 from collectors.archives.limits import UnpackLimits
-from collectors.archives.tar_source import StopUnpacking, TarSource
+from collectors.archives.tar_source import StopUnpacking, TarSource, TooManyMembers
 from ha_report.files.safe_regex import lazy_compile
 
+COUNT_AHEAD_AFTER = 2000  # unpacked members; few archives have more, so few are read twice
 MAX_LINKS = 40  # in a chain of symbolic links, as in Linux
 SHOWN_CHARACTERS = 200  # of a refused name, which can be as long as HEADER_BYTES
 _NON_CANONICAL_PATH = lazy_compile(r"/(?:\.{0,2}/|\.\.?$)")  # in a path with a slash before it
@@ -66,6 +68,7 @@ class Unpacker(ABC):
     into: Path
     limits: UnpackLimits
     wants: Callable[[str], bool] | None = None  # filters members by path; a directory's ends with "/"
+    count_ahead: Callable[[], None] = lambda: None  # raises TooManyMembers
     members: dict[Path, str] = field(default_factory=dict)  # path -> name, in archive order
     links: dict[Path, tuple[str, str]] = field(default_factory=dict)  # path -> name and target; created last
     refused: list[RefusedMember] = field(default_factory=list)
@@ -79,9 +82,13 @@ class Unpacker(ABC):
         """Unpack all members, then the links."""
         damage = None
         try:
-            for archive, member in self.headers():
-                if self.is_wanted(member.name, is_folder=member.isdir()):
-                    self.unpack_member(archive, member)
+            for count, (archive, member) in enumerate(self.wanted_members()):
+                if count == COUNT_AHEAD_AFTER:
+                    self.count_ahead()
+                self.unpack_member(archive, member)
+        except TooManyMembers as error:
+            damage = str(error)
+            self.discard()
         except (tarfile.TarError, StopUnpacking) as error:
             damage = str(error)
         damage = self.source.defect or damage
@@ -104,6 +111,19 @@ class Unpacker(ABC):
             cut=self.cut,
             dangling=self.dangling,
         )
+
+    def wanted_members(self) -> Iterator[tuple[Any, tarfile.TarInfo]]:
+        """Yield those of `headers` that are to be unpacked."""
+        return (row for row in self.headers() if self.is_wanted(row[1].name, is_folder=row[1].isdir()))
+
+    def discard(self) -> None:
+        """Remove all that was unpacked."""
+        for top in {parts[0] for parts in self.folders if parts}:
+            shutil.rmtree(self.into / top)
+        for path in self.members:
+            if path.parent == self.into:
+                path.unlink()
+        self.members, self.links, self.refused, self.dangling = {}, {}, [], {}
 
     def is_wanted(self, name: str, *, is_folder: bool) -> bool:
         """Return whether to process a member; unusual names always pass, so that they are checked and reported."""

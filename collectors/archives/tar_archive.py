@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple, cast
 
 from collectors.archives.recognise import BLOCK
 from collectors.archives.safe_members import Unpacker
-from collectors.archives.tar_source import CUT_OFF, HEADER_BYTES, StopUnpacking, TarSource
+from collectors.archives.tar_source import CUT_OFF, HEADER_BYTES, StopUnpacking, TarSource, TooManyMembers
 from ha_report.files.safe_regex import lazy_compile
 
 if TYPE_CHECKING:
@@ -63,7 +63,7 @@ class TarUnpacker(Unpacker):
                     if member.size < 0:
                         raise StopUnpacking("a header is damaged")  # tarfile would go back, and take that for the end
                     if count > self.limits.members:
-                        raise StopUnpacking(f"the archive has more than {self.limits.members} members")
+                        raise TooManyMembers(self.limits.members)
                     self.source.header_limit = tar.offset + HEADER_BYTES  # the next header is at tar.offset
                     cast("Any", tar).members.clear()  # tarfile keeps all: much memory for a bomb of empty files
                     yield tar, member
@@ -81,7 +81,7 @@ class TarUnpacker(Unpacker):
             tar.offset += member.bytes
             self.source.header_limit = tar.offset + HEADER_BYTES
             if self.unwanted > self.limits.members * SKIP_LIMIT_FACTOR:
-                raise StopUnpacking(f"the archive has more than {self.limits.members * SKIP_LIMIT_FACTOR} members")
+                raise TooManyMembers(self.limits.members * SKIP_LIMIT_FACTOR)
 
     def check_trailing_data(self, stream: BinaryIO) -> None:
         """Raise StopUnpacking if there is more than padding after the end mark."""

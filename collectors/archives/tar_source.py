@@ -14,6 +14,13 @@ class StopUnpacking(Exception):  # what was read so far is kept
     """Reading ends early because of damage or a limit; the message gives the reason."""
 
 
+class TooManyMembers(StopUnpacking):
+    """The archive is refused as a whole."""
+
+    def __init__(self, limit: int) -> None:
+        super().__init__(f"the archive has more than {limit} members")
+
+
 class TarSource:
     """The bytes of the tar inside the compression, up to damage or a limit."""
 

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from collectors.archives.safe_members import Refused, Unpacker
-from collectors.archives.tar_source import StopUnpacking, TarSource
+from collectors.archives.tar_source import StopUnpacking, TarSource, TooManyMembers
 from collectors.archives.zip_without_directory import LocalEntry, local_entries
 
 _CHUNK_BYTES = 1 << 20
@@ -63,9 +63,9 @@ class ZipUnpacker(Unpacker):
                 yield (archive, member), _as_tar_header(archive, member)
 
     def check_count(self, members: int) -> None:
-        """Raise StopUnpacking if there are too many members."""
+        """Raise TooManyMembers if there are too many members."""
         if members > self.limits.members:
-            raise StopUnpacking(f"the archive has more than {self.limits.members} members")
+            raise TooManyMembers(self.limits.members)
 
     def entries_from_local_headers(self) -> Iterator[LocalEntry]:
         """Yield the members of a truncated archive from their local headers, then raise StopUnpacking."""

@@ -1,11 +1,15 @@
 """Archives that are crafted to fill a disk, or to keep the reader busy for ever."""
 
 import bz2
+import io
 import subprocess
 import tarfile
+import zipfile
+from itertools import starmap
 
 import pytest
 
+from collectors.archives import safe_members
 from collectors.archives.limits import UnpackLimits
 from tests.collectors.collecting import LOG, sparse
 from tests.support.archives import member, tar_of
@@ -30,7 +34,34 @@ def test_a_bomb_is_stopped_at_the_total(unpacked):
 def test_a_bomb_of_empty_files_is_stopped_at_their_number(unpacked):
     done = unpacked(tar_of(*(member(f"f{n}") for n in range(50))), UnpackLimits(members=20))
     assert "more than 20 members" in done.damage
-    assert len(done.members) == 20
+    assert done.members == []
+    assert list(done.root.iterdir()) == []
+
+
+def zip_without_directory(files):
+    data = io.BytesIO()
+    with zipfile.ZipFile(data, "w") as archive:
+        for name, content in files.items():
+            archive.writestr(name, content)
+    return data.getvalue().partition(b"PK\x01\x02")[0]
+
+
+@pytest.mark.parametrize("form", ["tar", "zip without its directory"])
+@pytest.mark.parametrize(("count", "unpacked_count"), [(20, 20), (21, 3)])
+def test_members_are_counted_before_most_of_them_are_unpacked(unpacked, monkeypatch, form, count, unpacked_count):
+    names, unpack_member = [], safe_members.Unpacker.unpack_member
+
+    def recording_unpack(self, archive, header):
+        names.append(header.name)
+        unpack_member(self, archive, header)
+
+    monkeypatch.setattr(safe_members, "COUNT_AHEAD_AFTER", 3)
+    monkeypatch.setattr(safe_members.Unpacker, "unpack_member", recording_unpack)
+    files = {f"logs/f{number}": b"x" for number in range(count)}
+    data = tar_of(*starmap(member, files.items())) if form == "tar" else zip_without_directory(files)
+    done = unpacked(data, UnpackLimits(members=20))
+    assert len(names) == unpacked_count
+    assert len(done.members) == (count if count == 20 else 0)
 
 
 def test_a_sparse_bomb_is_refused_and_the_rest_is_kept(unpacked):
