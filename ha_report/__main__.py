@@ -80,14 +80,14 @@ def _print_error(sentence: str) -> None:
 
 
 def _treat_signals_as_interrupts() -> None:
-    """Raise KeyboardInterrupt on SIGTERM and SIGHUP, so that unpacked private logs are removed."""
+    """Raise KeyboardInterrupt on SIGTERM, SIGHUP and SIGQUIT, so that unpacked private logs are removed."""
 
     def interrupt(number: int, _frame: object) -> None:
         signal.signal(number, signal.SIG_IGN)  # a terminal that closes may send it twice
         raise KeyboardInterrupt
 
-    for name in ("SIGTERM", "SIGHUP"):
-        number = getattr(signal, name, None)  # only POSIX has SIGHUP
+    for name in ("SIGTERM", "SIGHUP", "SIGQUIT"):
+        number = getattr(signal, name, None)  # only POSIX has the last two
         if number and signal.getsignal(number) == signal.SIG_DFL:  # nohup ignores SIGHUP
             signal.signal(number, interrupt)
 

@@ -69,6 +69,7 @@ def map_in_processes(
 def _initialise_worker() -> None:
     """Leave signal handling to the parent process, and exit when the parent does."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
+    signal.signal(signal.SIGQUIT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     signal.signal(signal.SIGHUP, signal.SIG_DFL)
     Thread(target=_exit_with_parent, daemon=True).start()

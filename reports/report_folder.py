@@ -11,7 +11,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from ha_report.errors import DestinationExists, UserError
-from ha_report.files.destination import refuse_links
+from ha_report.files.destination import refuse_links, remove_folder
 from reports.exports.report_json import SCHEMA
 
 REPORT_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
@@ -81,7 +81,7 @@ def _stage_and_move(dest: Path, write_files: Callable[[Path], None]) -> None:
         else:
             staging.rename(dest)
     finally:
-        shutil.rmtree(staging, ignore_errors=True)
+        remove_folder(staging)
 
 
 def replace_files(staging: Path, dest: Path) -> None:

@@ -14,7 +14,7 @@ from pathlib import Path
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files import bundle_format
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from ha_report.files.destination import exchange, refuse_links
+from ha_report.files.destination import exchange, refuse_links, remove_folder
 
 REPORT_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
@@ -87,7 +87,7 @@ def staging(dest: Path) -> Iterator[Path]:
     except OSError as error:
         raise write_error(dest, error) from error
     finally:
-        shutil.rmtree(folder, ignore_errors=True)
+        remove_folder(folder)
 
 
 def move_into_place(folder: Path, dest: Path) -> None:

@@ -26,13 +26,13 @@ from ha_report.commands.collect_job import CollectJob, fresh_job, retry_job
 from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.collect_progress import ProgressDisplay
 from ha_report.commands.incomplete_input import print_problems
-from ha_report.commands.interrupts import on_interrupt
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.redact import pseudonym_map_path
 from ha_report.errors import PARTIAL, UserError
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import temporary_folder, write_private
+from ha_report.files.interrupts import on_interrupt
 
 UNMASKED_WARNING = "ha-report: secrets are not masked: check the bundle before you share it."
 

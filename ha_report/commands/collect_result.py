@@ -8,12 +8,12 @@ import click
 from collectors.archives import destination
 from collectors.archives.pack import BackgroundPacker
 from ha_report.commands.collect_options import CollectOptions
-from ha_report.commands.interrupts import on_interrupt, raise_interrupt
 from ha_report.commands.options import terminal
 from ha_report.commands.page_contents import page_contents_text
 from ha_report.errors import PARTIAL, NothingToRead, UserError
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import NoTemporaryDirectory
+from ha_report.files.interrupts import on_interrupt, raise_interrupt
 from ha_report.reading import read_cluster_data
 from ha_report.reporting import report_on
 from reports.content.report_data import Report

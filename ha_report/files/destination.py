@@ -12,6 +12,7 @@ from tempfile import TemporaryDirectory, gettempdir, mkdtemp, mkstemp
 from typing import BinaryIO
 
 from ha_report.errors import DestinationExists, UserError
+from ha_report.files.interrupts import uninterrupted
 
 # Constants of Linux's renameat2(2), and the errors of kernels and file systems that do not support it.
 AT_FDCWD, RENAME_EXCHANGE = -100, 2
@@ -54,8 +55,17 @@ def temporary_folder(prefix: str = "ha-report-") -> Iterator[Path]:
         directory = TemporaryDirectory(prefix=prefix, ignore_cleanup_errors=True)
     except OSError as error:
         raise NoTemporaryDirectory(error) from error
-    with directory as name:
-        yield Path(name)
+    try:
+        yield Path(directory.name)
+    finally:
+        with uninterrupted():
+            directory.cleanup()
+
+
+def remove_folder(folder: Path) -> None:
+    """Remove a private directory if it exists; Ctrl-C waits until it is gone."""
+    with uninterrupted():
+        shutil.rmtree(folder, ignore_errors=True)
 
 
 def create_private_file(path: Path) -> BinaryIO:

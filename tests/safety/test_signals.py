@@ -8,10 +8,13 @@ import time
 
 import pytest
 
+from tests.reading.sources import RESULT
+from tests.support.archives import member, tar_of
+
 pytestmark = pytest.mark.bulk
 
 
-@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT])
 def test_what_was_unpacked_goes_with_the_program(tmp_path, number):
     command = [sys.executable, "-m", "ha_report", "show", "-"]
     with subprocess.Popen(
@@ -25,6 +28,34 @@ def test_what_was_unpacked_goes_with_the_program(tmp_path, number):
         assert running.wait(300) == 1
         assert running.stderr.read().split() == ["Aborted!"]
     assert list(tmp_path.iterdir()) == []
+
+
+PRESSES_CTRL_C_AT_EACH_REMOVAL = """
+import os, signal
+
+def unlink(*arguments, unlink=os.unlink, **options):
+    unlink(*arguments, **options)
+    if str(arguments[0]).endswith(".log"):
+        signal.raise_signal(signal.SIGINT)
+
+os.unlink = unlink
+from ha_report.__main__ import main
+main()
+"""
+
+
+def test_ctrl_c_does_not_stop_the_removal_of_what_was_unpacked(tmp_path):
+    (tmp_path / "temporary").mkdir()
+    (tmp_path / "logs.tar").write_bytes(tar_of(*(member(f"{number}.log", RESULT.encode()) for number in range(5))))
+    done = subprocess.run(
+        [sys.executable, "-c", PRESSES_CTRL_C_AT_EACH_REMOVAL, "show", str(tmp_path / "logs.tar")],
+        env=os.environ | {"TMPDIR": str(tmp_path / "temporary")},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert (done.returncode, done.stderr.split()) == (1, ["Aborted!"])
+    assert list((tmp_path / "temporary").iterdir()) == []
 
 
 PRESSES_CTRL_C = """

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from ha_report.commands.interrupts import on_interrupt
+from ha_report.files.interrupts import on_interrupt
 
 
 @pytest.fixture
