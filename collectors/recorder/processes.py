@@ -86,7 +86,8 @@ def command_line(arguments: list[str]) -> str:
 def program_of(process: Process) -> str:
     """Return the name by which people know a process: that of the script, if it runs one."""
     first, *others = arguments_of(process.pid) or [""]
-    program = first.rpartition("/")[2]
+    is_title = first.startswith(f"{process.name}: ")  # which a server sets itself, and which can end with any path
+    program = process.name if is_title else first.rpartition("/")[2]
     operand = next((word for word in others if not word.startswith("-")), "")
     if _INTERPRETER.fullmatch(program) and (script := _SCRIPT.match(operand)):
         return script[0].rpartition("/")[2]

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from ha_report.evidence.statements import Gravity, gravity_of, is_addition, is_clients_complaint, without_header
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import is_complaint
@@ -18,12 +19,13 @@ _PLAIN_EXIT = lazy_compile(
     r"code=exited,? status=1?\d?\d\b|Failed with result|Deactivated successfully|: Succeeded"
 )  # systemd's own codes begin at 200
 MAX_CLUES = 12  # of a part
+_WEIGHT_OF_REASON = 1.5  # in levels: a warning with a reason says more than an error without one
 _MAX_LINES = 8  # of a message: its first and its last ones
 
 
 def clue_of(message: LogMessage) -> Clue:
     """Return a message in one line, without the frames of a stack trace."""
-    texts = message.text.split("\n")
+    texts = without_header(message.text).split("\n")
     kept = [0, *(index for index in range(1, len(texts)) if not _is_frame(texts[index - 1], texts[index]))]
     del kept[_MAX_LINES // 2 : -_MAX_LINES // 2]
     pieces = []
@@ -45,6 +47,10 @@ def clue_of(message: LogMessage) -> Clue:
 def _is_telling(message: LogMessage, text: str) -> bool:
     if message.program == "systemd":
         return _PLAIN_EXIT.search(text) is None
+    if is_addition(message):
+        return False
+    if gravity_of(message) >= Gravity.ERROR and clarity(text) >= Clarity.TROUBLE:
+        return True
     if message.resource and message.level in ("info", "debug"):
         return clarity(text) >= Clarity.REASON
     return reports_trouble(message) or is_complaint(text) or clarity(text) >= Clarity.REASON
@@ -73,22 +79,33 @@ def ranked(clues: Sequence[Clue], key: Callable[[int], Any], writers: Sequence[o
 
 
 def passage_clues(messages: Sequence[LogMessage], *, has_hung: bool = False) -> tuple[Clue, ...]:
-    """Rank a passage: errors and reasons first, and otherwise from both ends, where programs say what went wrong."""
-    clues = [*map(clue_of, messages)]
+    """Rank a passage: by level and reason, and otherwise from both ends, where programs say what went wrong."""
+    clues = _with_chatter_as_minor(messages)
     own = [index for index, message in enumerate(messages) if message.program != "systemd"]
     if has_hung and own:  # its last words tell where, however harmless they sound
         clues[own[-1]] = clues[own[-1]]._replace(is_minor=False)
 
-    def key(index: int) -> tuple[bool, int, int]:
+    def key(index: int) -> tuple[bool, float, int]:
         message = messages[index]
-        signs = [
-            message.level in ("error", "crit"),
-            message.level in ("error", "crit", None),
-            clarity(clues[index].text) >= Clarity.REASON,
-        ]
-        return message.program == "systemd", -sum(signs), min(index, 2 * (len(clues) - index))
+        weight = gravity_of(message) + _WEIGHT_OF_REASON * (clarity(clues[index].text) >= Clarity.REASON)
+        return message.program == "systemd", -weight, min(index, 2 * (len(clues) - index))
 
     return ranked(clues, key, _writers(messages))
+
+
+def _with_chatter_as_minor(messages: Sequence[LogMessage]) -> list[Clue]:
+    """Return the clues.  A client's complaint is minor beside any other, and so is a remark without a reason beside an error."""
+    pairs = [(message, clue_of(message)) for message in messages]
+    telling = [message for message, clue in pairs if not (clue.is_minor or is_clients_complaint(message.text))]
+    has_error = any(gravity_of(message) >= Gravity.ERROR for message in telling)
+
+    def is_outweighed(message: LogMessage) -> bool:
+        if is_clients_complaint(message.text):
+            return bool(telling)
+        is_remark = gravity_of(message) is Gravity.CHATTER and clarity(message.text.partition("\n")[0]) < Clarity.EVENT
+        return has_error and is_remark
+
+    return [clue._replace(is_minor=True) if is_outweighed(message) else clue for message, clue in pairs]
 
 
 def unusual_clues(messages: Sequence[LogMessage], *, names_nodes: bool = False) -> tuple[Clue, ...]:

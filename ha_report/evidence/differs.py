@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import between, results_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import PathStatus
@@ -25,8 +26,9 @@ from ha_report.cluster.nodes.node_paths import (
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_config_differences import LineDifference, config_files, differing_lines
 from ha_report.cluster.nodes.service_needs import has_same_settings
-from ha_report.cluster.operations.failed_and_healthy_periods import last_good_run
+from ha_report.cluster.operations.failed_and_healthy_periods import last_good_run, last_good_start
 from ha_report.cluster.operations.folded_failures import failures_at
+from ha_report.cluster.time_tolerances import RECENT_CHANGE, START_SETTLED, TROUBLE_ONSET
 from ha_report.evidence.clues import ranked
 from ha_report.evidence.done import since_last_start
 from ha_report.evidence.used_things import UsedThings
@@ -164,6 +166,10 @@ class _Comparison:
         """Say whether the service's messages name a path."""
         return path in self.used.said or posixpath.basename(path) in self.used.said
 
+    def is_blamed(self, path: str) -> bool:
+        """Like `is_said`, but not of its unit, which systemd names in every message."""
+        return self.is_said(path) and not path.endswith(".service")
+
     def _status_sentence(self, own: PathStatus, other: PathStatus) -> Phrase | None:
         path, peer = own.path, self.peer
         if own.exists != other.exists:
@@ -264,10 +270,31 @@ def differences_for(
     )
     found = [(path, clue) for path in sorted(used.with_folders) for clue in comparison.path_clues(path)]
     found.sort(key=lambda pair: (not comparison.is_said(pair[0]), pair[1].time is None))
-    clues = [clue for _, clue in found]
+    worked_us = _worked_until_us(data, trouble, period)
+    clues = [
+        clue._replace(is_minor=True) if _is_lived_with(clue, worked_us) and not comparison.is_blamed(path) else clue
+        for path, clue in found
+    ]
     if trouble.lasts:
         clues = [*comparison.mount_clues(), *clues, *comparison.setting_clues()]
     return ranked(clues, int)
+
+
+def _worked_until_us(data: ClusterData, trouble: Trouble, period: TimeRange) -> int | None:
+    """Return until when a service that failed while running had worked on its node; None if it had only just started."""
+    if trouble.operation not in ("monitor", "stop", "demote") or (trouble.failure and trouble.failure.is_probe):
+        return None
+    recent = between(results_of(data, trouble.resource), period.begin_us - START_SETTLED, period.end_us)
+    if any(result.node == trouble.node and result.operation == "start" for result in recent):
+        return None
+    if trouble.operation != "monitor":  # what only a stop reads has not been tried since the start
+        return last_good_start(data, trouble.resource, trouble.node, period.end_us) or period.begin_us - RECENT_CHANGE
+    return period.begin_us - TROUBLE_ONSET
+
+
+def _is_lived_with(clue: Clue, worked_us: int | None) -> bool:
+    """Say whether a difference or a change is older than the service's last time of good health."""
+    return worked_us is not None and (clue.time is None or microseconds(clue.time) < worked_us)
 
 
 def _peer_of(data: ClusterData, trouble: Trouble) -> str | None:

@@ -11,7 +11,7 @@ from ha_report.cluster.operations.failed_and_healthy_periods import last_good_st
 from ha_report.cluster.operations.folded_failures import failures_between
 from ha_report.cluster.time_tolerances import RECENT_CHANGE, RECENT_COMMAND, START_MESSAGES_END, TROUBLE_ONSET
 from ha_report.evidence.clues import ranked
-from ha_report.evidence.used_things import UsedThings, used_things
+from ha_report.evidence.used_things import UsedThings, concerns_network, used_things
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
@@ -25,7 +25,7 @@ from ha_report.logs.reader.routine import baseline
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import instant
 from ha_report.translation import Phrase
-from ha_report.troubles.model import TimeRange, Trouble
+from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.wording.job_clauses import cron_job_clause, unit_job_clause
 
 _MAX_CHANGES = 200  # that are looked at, the latest first
@@ -52,7 +52,7 @@ def done_before(
     """Return what was done on the node or to the cluster.  What names the service counts since its last good start."""
     changed = list(_changes(data, trouble, period, used, changes))
     cited = {line for clue in changed for line in clue.proof}
-    jobs = [clue for clue in _jobs(data, period, used, messages) if cited.isdisjoint(clue.proof)]
+    jobs = [clue for clue in _jobs(data, trouble, period, used, messages) if cited.isdisjoint(clue.proof)]
     last_of_each = {clue.text: clue for clue in sorted((*changed, *jobs), key=attrgetter("time"))}
     clues = sorted(last_of_each.values(), key=attrgetter("time"))
     # The very last thing that was done, then what names the service, the latest first.
@@ -109,7 +109,9 @@ def _can_concern(change: Change, trouble: Trouble) -> bool:
     return not is_request_to_run and (not change.resources or trouble.resource in change.resources)
 
 
-def _jobs(data: ClusterData, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]) -> Iterator[Clue]:
+def _jobs(
+    data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Iterable[LogMessage]
+) -> Iterator[Clue]:
     managed = {unit_name(resource.agent) for resource in configured_resources(data)}
     for message in messages:
         sentence = _sentence_of(message)
@@ -117,9 +119,21 @@ def _jobs(data: ClusterData, period: TimeRange, used: UsedThings, messages: Iter
             continue
         is_about_it = used.is_named_in(message.text)
         if is_about_it or message.time_us >= period.begin_us or message.text.startswith("Stopping "):
-            is_minor = not is_about_it and baseline(data).has_seen(message)
+            is_minor = not (is_about_it or _is_tied_by_kind(data, trouble, message))
             line = message.lines[0]._replace(text=message.lines[0].text[:MAX_QUOTE_LENGTH])
             yield Clue(sentence, (line,), instant(message.time_us), is_minor=is_minor)
+
+
+def _is_tied_by_kind(data: ClusterData, trouble: Trouble, message: LogMessage) -> bool:
+    """Say whether a job or a shell may bear on a trouble although it names nothing that the service uses.
+
+    Anything unusual can hold up an operation or a whole machine, and a service can depend on a unit that was stopped.
+    """
+    if trouble.kind is TroubleKind.SPLIT and message.program != "sudo":
+        return concerns_network(message.text)
+    is_by_person = message.program == "sudo"
+    may_matter = is_by_person or trouble.timed_out or not trouble.resource or message.text.startswith("Stopping ")
+    return may_matter and not baseline(data).has_seen(message)
 
 
 def _sentence_of(message: LogMessage) -> Phrase | None:

@@ -26,6 +26,8 @@ from ha_report.evidence.done import done_before, is_activity, since_last_start
 from ha_report.evidence.peers import with_peer_clues
 from ha_report.evidence.recent_changes import RecentChanges, recent_changes_before
 from ha_report.evidence.said import said_in, since_known_well, undated_log_ends
+from ha_report.evidence.stated_waits import stated_wait_in
+from ha_report.evidence.statements import joined_statements
 from ha_report.evidence.unusual import messages_before, unusual_among
 from ha_report.evidence.used_things import UsedThings, used_things
 from ha_report.evidence.voice import voice_of
@@ -127,6 +129,11 @@ class LazyEvidence:
         return wait_of_trouble(self._data, self._trouble)
 
     @cached_property
+    def stated_wait(self) -> LogMessage | None:
+        """The message in which a service that timed out says what it was waiting for."""
+        return stated_wait_in(self._data, self._trouble)
+
+    @cached_property
     def silence(self) -> "NodeSilence | None":
         """What the recorder saw a lost node do."""
         if not self._data.recorder_files:
@@ -143,7 +150,8 @@ class LazyEvidence:
             return None
         quoted = {line for message in self.said for line in message.lines}
         passage = [*self.said, *(message for message in self.log_ends if quoted.isdisjoint(message.lines))]
-        said = passage_clues(passage, has_hung=trouble.timed_out and trouble.has_agent_of("systemd"))
+        has_hung = trouble.timed_out and trouble.has_agent_of("systemd")
+        said = passage_clues(joined_statements(passage), has_hung=has_hung)
         begin_us, _ = since_known_well(data, trouble, trouble.period)
         period = TimeRange(begin_us, _end_of_service(trouble, passage) or _end_of_machine(trouble) or trouble.time_us)
         before, shapes = messages_before(data, trouble, period), {message.shape for message in passage}

@@ -5,12 +5,14 @@ from collections.abc import Iterable
 from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
+from ha_report.cluster.event_lookups import between, results_of
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.operations.folded_failures import failures_at
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
 from ha_report.evidence.clues import clue_of
 from ha_report.evidence.said import is_usual
-from ha_report.evidence.used_things import UsedThings
+from ha_report.evidence.used_things import UsedThings, concerns_network
 from ha_report.evidence.voice import all_voices, voice_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.reader.log_text import LineFilter, few_repeats
@@ -19,14 +21,15 @@ from ha_report.logs.reader.message import LogMessage, is_outside_cluster
 from ha_report.logs.reader.node_messages import MAX_LINES_READ
 from ha_report.logs.reader.routine import baseline, reports_trouble
 from ha_report.logs.reader.sessions import is_login
-from ha_report.times import end_of_moment
-from ha_report.troubles.model import TimeRange, Trouble
+from ha_report.times import SECOND, end_of_moment
+from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
 
 _MAX_MESSAGES = 1000
 _MAX_OF_PROGRAM, _MAX_REPEATS = 200, 4
 # Like the kernel, a hypervisor's agent speaks of the whole machine, such as of a freeze for a snapshot.
 _GUEST_AGENT = lazy_compile(r"qemu-ga|vmtoolsd|vmsvc|hv_\w+_daemon|waagent")
 _ACCOUNT_CREATORS = ("useradd", "groupadd", "adduser", "addgroup")  # a new account brings no machine down
+_READY = lazy_compile(r"(?i)\bready (?:to accept|for) connections")
 _TAG = lazy_compile(r" ([A-Za-z(][^\s\[:]{0,60})(?:\[\d+\])?: ")
 
 
@@ -77,6 +80,11 @@ def unusual_among(
 ) -> list[LogMessage]:
     """Return the unusual messages, the last of each shape."""
     latest = {message.shape: message for message in messages if message.text and not is_login(message)}
+    voice = voice_of(data, trouble)
+    ready = (message for message in latest.values() if _READY.search(message.text) and voice.wrote(message))
+    ready_us = max((message.time_us for message in ready), default=0)
+    # What the service logged before it was last ready belongs to an earlier run or role.
+    latest = {shape: each for shape, each in latest.items() if each.time_us >= ready_us or not voice.wrote(each)}
     unusual = (
         message
         for message in latest.values()
@@ -92,7 +100,10 @@ def _may_matter(data: ClusterData, trouble: Trouble, period: TimeRange, used: Us
     if voice.wrote(message):
         if is_within and voice.shares_tag(message):
             return not is_usual(data, trouble, message)
-        return not is_within and trouble.operation == "monitor" and is_error
+        is_first_sign = not is_within and trouble.operation == "monitor" and is_error
+        return is_first_sign and not _is_of_earlier_run(data, trouble, message, period)
+    if _finds_it_gone(trouble, period, message):
+        return False
     if resource := _resource_behind(data, message):
         return is_within and is_error and not _has_own_finding(data, resource, message, period)
     if _is_system_manager(message):
@@ -104,13 +115,30 @@ def _may_matter(data: ClusterData, trouble: Trouble, period: TimeRange, used: Us
     return is_within and not _is_beside_the_point(trouble, message)
 
 
+def _is_of_earlier_run(data: ClusterData, trouble: Trouble, message: LogMessage, period: TimeRange) -> bool:
+    """Say whether the service has been started or promoted since one of its messages."""
+    results = between(results_of(data, trouble.resource), message.time_us, period.end_us)
+    return any(
+        result.node == trouble.node and result.operation in ("start", "promote") and result.rc == OcfRc.OK
+        for result in results
+    )
+
+
+def _finds_it_gone(trouble: Trouble, period: TimeRange, message: LogMessage) -> bool:
+    """Say whether a client was refused in the very second in which a running service ended."""
+    is_at_end = trouble.operation == "monitor" and message.second_us + SECOND >= period.end_us
+    return is_at_end and "Connection refused" in message.text
+
+
 def _is_beside_the_point(trouble: Trouble, message: LogMessage) -> bool:
     """Say whether an outsider's message is harmless, and silent on the failed resource.  It may hold business data.
 
-    Why a whole machine went down, in contrast, is often in a line that sounds harmless.
+    Why a whole machine went down or stood still, in contrast, is often in a line that sounds harmless.
     """
     if _GUEST_AGENT.match(message.program or ""):
         return False
+    if trouble.kind is TroubleKind.SPLIT:
+        return not concerns_network(f"{message.program} {message.text}") and clue_of(message).is_minor
     if not trouble.resource:
         return message.program in _ACCOUNT_CREATORS
     return trouble.resource not in message.text and clue_of(message).is_minor

@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.nodes.node_paths import statuses_of
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.evidence.voice import Voice
@@ -22,6 +23,10 @@ _WORD = lazy_compile(r"\w(?:[\w.@-]{0,100}\w)?")
 _NAMES_OF_ANYTHING = frozenset("root true false yes no on off 0 1 localhost 127.0.0.1".split())
 _KINDS_WITH_PATH = (*PATH_KINDS, "optional", "digest", "certificate", "key", "made", "makes")
 _KINDS_WITH_NAME = ("user", "group", "account", "host", "peer", "binds", "port", "unresolved")
+_NETWORK = lazy_compile(
+    r"(?i)firewall|ip6?tables|\bnft|\bufw\b|network|netplan|nmcli|wicked|dhc(?:p|lient)|\bif(?:up|down|config)\b|ethtool"
+    r"|\b(?:ip|tc|links?|routes?|vlan|mtu|bond\d*|carrier|interface|switch)\b"
+)
 
 
 class UsedThings(NamedTuple):
@@ -39,6 +44,11 @@ class UsedThings(NamedTuple):
     def is_named_in(self, text: str) -> bool:
         """Say whether a text has one of its paths or names."""
         return not (self.paths.isdisjoint(_PATH.findall(text)) and self.names.isdisjoint(_WORD.findall(text.lower())))
+
+
+def concerns_network(text: str) -> bool:
+    """Say whether a text names a part of the network, or a tool that changes it."""
+    return _NETWORK.search(text) is not None
 
 
 def used_things(
@@ -66,7 +76,13 @@ def _configured_things(data: ClusterData, voice: Voice) -> tuple[frozenset[str],
             paths.update(_PATH.findall(need.thing))
         for need in needs_of(data, node, voice.resource, *_KINDS_WITH_NAME):
             names.update(_WORD.findall(need.word(0)))
-        for path in (*statuses_of(data, node), *config_files(data, node)):
+        for path in {*statuses_of(data, node), *config_files(data, node)} - _paths_of_others(data, node, voice):
             if any(matches_program_name(part, voice.names) for part in path.split("/")[2:]):
                 paths.add(path)
     return frozenset(paths), frozenset(name.lower() for name in names) - _NAMES_OF_ANYTHING
+
+
+def _paths_of_others(data: ClusterData, node: str | None, voice: Voice) -> set[str]:
+    """Return the paths that other resources are known to use.  A similar name does not make them this one's."""
+    needs = system_of(data, node).needs
+    return {need.word(0) for need in needs if need.kind in _KINDS_WITH_PATH and need.resource != voice.resource}

@@ -41,22 +41,22 @@ def with_clues(
     if finding is None or finding.observed is None:
         return list(groups)
     entries = [_Entry(group.aspect, group.label, part) for group in groups for part in group.parts]
-    told = [entry.part for entry in entries]
-    for name, clues in finding.observed.parts.items():
-        for clue in clues:
-            is_shown = clue.program is not None and all(line in shown for line in clue.proof)
-            if clue.place is not None and clue.place < most and not is_shown:
-                entries.append(_entry_of(name, clue, finding.observed))
-    passage = {line: number for number, clue in enumerate(finding.observed.said) for line in clue.proof}
-
-    def place(entry: _Entry) -> tuple[int, int]:
-        """Put the finding's own quotation where it stands in the passage."""
-        numbers = (passage[line] for line in entry.part.proof if entry.aspect is Aspect.SAID and line in passage)
-        default_place = -1 if entry.part in told or entry.label == LABELS[Aspect.CHANGED] else len(passage)
-        return list(Aspect).index(entry.aspect), next(numbers, default_place)
-
-    runs = groupby(sorted(entries, key=place), lambda entry: entry[:2])
+    chosen = {
+        clue.place: _entry_of(name, clue, finding.observed)
+        for name, clues in finding.observed.parts.items()
+        for clue in clues
+        if clue.place is not None and clue.place < most and not _is_shown(clue, shown)
+    }
+    entries += [chosen[place] for place in sorted(chosen)]
+    # Within an aspect, the finding's own parts come first, and then each label where its best clue stands.
+    labels = list(dict.fromkeys(entry[:2] for entry in entries))
+    entries.sort(key=lambda entry: (list(Aspect).index(entry.aspect), labels.index(entry[:2])))
+    runs = groupby(entries, lambda entry: entry[:2])
     return [LabelledParts(aspect, label, tuple(entry.part for entry in run)) for (aspect, label), run in runs]
+
+
+def _is_shown(clue: Clue, shown: Collection[Evidence]) -> bool:
+    return clue.program is not None and all(line in shown for line in clue.proof)
 
 
 def parts_beside_proof(subject: Finding | Headline, summary: Summary) -> list[LabelledParts]:

@@ -55,9 +55,9 @@ def test_the_clues_to_show_do_not_depend_on_the_title():
     with data_of(MORNING) as data:
         finding = next(each for each in findings_of(data) if each.rule == "service-died")
         observed = with_evidence(data, [finding])[0].observed
-        shown = [clue.text for clues in observed.parts.values() for clue in clues if clue.place is not None]
-        assert shown
-        assert with_evidence(data, [finding._replace(title=" ".join(shown))])[0].observed == observed
+        [crash] = [clue for clue in observed.said if "SEGV" in clue.text]
+        assert crash.place is None  # the cause already says that
+        assert with_evidence(data, [finding._replace(title="It failed")])[0].observed == observed
 
 
 def test_each_output_says_what_a_crash_leaves_open(tmp_path):

@@ -106,4 +106,5 @@ from ha_report.diagnosis.advice.resources import (
     stop,
 )
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_pacemaker_1_0, pacemaker_version, shells
+from ha_report.diagnosis.advice.wal_archives import catch_up_from_archive
 from ha_report.knowledge.model import Effect

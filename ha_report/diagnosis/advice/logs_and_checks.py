@@ -101,12 +101,17 @@ def diagnostic_steps(
             yield Phrase("Read the service's own log on {node}.", node=node)
         yield journal(data, time_us, "--unit", unit).on(node)
     elif is_log_available and not checks:
-        yield Phrase(
-            "The cluster's logs do not show why. Read what the service of {resource} wrote to its own log on {node}{at}.",
-            resource=resource,
-            node=node,
-            at=Phrase(" at {time}", time=format_time(time_us)) if time_us is not None else "",
-        )
+        yield own_log_step(resource, node, time_us)
+
+
+def own_log_step(resource: str, node: str | None, time_us: int | None) -> str:
+    """Return the step for a failure on which the files have nothing from the service."""
+    return Phrase(
+        "The cluster's logs do not show why. Read what the service of {resource} wrote to its own log on {node}{at}.",
+        resource=resource,
+        node=node,
+        at=Phrase(" at {time}", time=format_time(time_us)) if time_us is not None else "",
+    )
 
 
 def recorder_steps(data: ClusterData) -> Iterator[str]:

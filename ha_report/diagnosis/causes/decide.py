@@ -3,11 +3,12 @@
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.service_names import VENDOR_AGENTS
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, ProgramMessage
+from ha_report.diagnosis.causes.deciding_line import stated_wait
 from ha_report.diagnosis.causes.node_causes import node_causes
 from ha_report.diagnosis.causes.preceding_events import failure_before, preceding_job_cause
 from ha_report.diagnosis.causes.probed_causes import probed_causes
 from ha_report.diagnosis.causes.quotations import Testimony, is_service_reason, testimony_of
-from ha_report.diagnosis.causes.service_endings import signal_cause, was_killed_after
+from ha_report.diagnosis.causes.service_endings import is_beside_kill, signal_cause
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.causes.symptom_search import symptom_for
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
@@ -123,7 +124,9 @@ def _offers(
         *probed,
         *of_instance,
         signal,
-        None if was_killed_after(signal, said.headline) else _quotation(ending, said.headline),
+        None
+        if is_beside_kill(signal, said.headline)
+        else _quotation(ending, said.headline or _wait_to_quote(data, trouble, row)),
         _earlier_cause(data, trouble, result),
     ]
     if data.recorder_files and not any(map(_confirms_error, probed)):
@@ -133,6 +136,10 @@ def _offers(
     if not has_reason:
         offers.append(preceding_job_cause(data, trouble))
     return tuple(filter(None, offers)), row, said
+
+
+def _wait_to_quote(data: ClusterData, trouble: Trouble, row: Cause | None) -> ProgramMessage | None:
+    return None if row and row.basis.names_cause else stated_wait(data, trouble)
 
 
 def _confirms_error(cause: Cause) -> bool:

@@ -11,9 +11,10 @@ from ha_report.cluster.operations.failed_and_healthy_periods import baseline_per
 from ha_report.cluster.time_order import is_before, untimed_first, with_times
 from ha_report.cluster.time_tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.program_messages import messages_in, messages_of, related_messages
+from ha_report.diagnosis.causes.program_messages import messages_in, messages_of, related_messages, statements_of
 from ha_report.diagnosis.causes.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.causes.symptom_match import error_class_symptom
+from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.said import is_usual
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import is_harmless
@@ -143,6 +144,12 @@ def deciding_line(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:
     if trouble.operation == "monitor" and _is_from_similar_name(trouble, line):
         return None
     return line
+
+
+def stated_wait(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:
+    """Return the line in which a service says what it was waiting for when the operation timed out."""
+    message = evidence_on(data, trouble).stated_wait
+    return next(iter(statements_of(message)), None) if message else None
 
 
 def only_finds_service_down(words: str) -> bool:

@@ -16,6 +16,7 @@ from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS
 from ha_report.cluster.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
 from ha_report.cluster.nodes.ended_units import is_about_other_unit
+from ha_report.cluster.operations.agent_traces import is_agent_trace
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.time_tolerances import PASTED_TOGETHER_S, PROGRAM_CLOCKS_S
 from ha_report.files.safe_regex import lazy_compile
@@ -89,7 +90,10 @@ class PastedLine(NamedTuple):
 def pasted_lines(data: ClusterData) -> list[PastedLine]:
     """Return the relevant lines: definite errors first, then by clarity."""
     texts = pasted_text(data)
-    lines = [line for entry in data.inputs if texts.get(entry.path) for line in _lines_of(data, entry)]
+    files = (entry for entry in data.inputs if texts.get(entry.path))
+    if data.failed_operations:  # a trace misleads as often as it helps, so it is only named
+        files = (entry for entry in files if not is_agent_trace(entry.path))
+    lines = [line for entry in files for line in _lines_of(data, entry)]
     # corosync warns of its links at every start; the rule on the network reports those that stay down.
     lines = [line for line in lines if not (line.event and line.event.kind == "link-lost")]
     if not data.failed_operations:  # else any line may be its reason

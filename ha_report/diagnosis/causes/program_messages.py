@@ -125,6 +125,11 @@ def lines_of(
         yield said, text
 
 
+def statements_of(message: LogMessage) -> list[ProgramMessage]:
+    """Return the lines of a service's message, of which the key line has the words of all."""
+    return _merge_multiline(lines_of(message))
+
+
 def _start_output(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
     """Return what the start before a monitor printed: an init script reports success although its program has failed."""
     if trouble.operation != "monitor":

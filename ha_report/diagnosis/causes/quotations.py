@@ -16,6 +16,7 @@ from ha_report.diagnosis.causes.deciding_line import has_given_up, leads_of
 from ha_report.diagnosis.causes.pasted_lines import pasted_lines
 from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.diagnosis.causes.symptom_match import classify_message, error_class_symptom, symptom_in_messages
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
 from ha_report.knowledge.model import FAULT, Symptom
 from ha_report.logs.lines.message_clarity import Clarity, clarity
@@ -23,6 +24,7 @@ from ha_report.logs.lines.message_form import LogLevel, bare_message, clause_of,
 from ha_report.troubles.model import Trouble, TroubleKind
 from ha_report.wording.phrases import join_escaped_lines
 
+_GIVES_UP = lazy_compile(r"\b(?:PANIC|EMERG)\b|\[emerg\]|\bpanic: ")  # FATAL may end no more than one session
 _MAX_LEADS = 5
 _MAX_AGENT_LINES = 3
 
@@ -123,7 +125,8 @@ def _gives_other_reason(trouble: Trouble, symptom: Symptom, lead: ProgramMessage
         has_ended = symptom.down != FAULT and symptom.confidence == CAUSE_UNKNOWN
         return has_ended and lead.origin is MessageOrigin.SERVICE
     has_reason = is_service_reason(lead) and clarity(lead.words) >= Clarity.REASON
-    return trouble.operation == "start" and not trouble.timed_out and has_reason and symptom.confidence != CERTAIN
+    has_ended_it = trouble.operation == "start" or (lead.level is LogLevel.FATAL and _GIVES_UP.search(lead.text))
+    return bool(has_ended_it) and not trouble.timed_out and has_reason and symptom.confidence != CERTAIN
 
 
 def _other_agent_errors(data: ClusterData, trouble: Trouble, reason: ProgramMessage) -> tuple[ProgramMessage, ...]:

@@ -8,6 +8,7 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, RECORDER_TICKS, SAME_B
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.evidence.gather import evidence_on
+from ha_report.evidence.waited.holders import freezer_of, other_end_of
 from ha_report.evidence.waited.node_silence import NodeSilence, SilenceKind, boot_time_us, stalled_samples
 from ha_report.evidence.waited.polled_files import polled_file
 from ha_report.evidence.waited.recorded_clues import activity, top_user, top_user_for
@@ -29,9 +30,12 @@ def recorded_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause 
     wait = evidence_on(data, trouble).wait if trouble.timed_out or trouble.kind is TroubleKind.FENCING else None
     if wait is None:
         return None
+    if kind_of(wait.chain[-1]) in ("server", "queue") and evidence_on(data, trouble).stated_wait:
+        return None  # the record ends at the server, which says itself what held it up
     if thing := awaited(wait):
         if trouble.timed_out:
-            return _wait_cause(data, trouble, wait, Phrase("it timed out waiting for {thing}", thing=thing))
+            cause = _wait_cause(data, trouble, wait, Phrase("it timed out waiting for {thing}", thing=thing))
+            return _with_holder(data, wait, cause)
         clause = Phrase("{who} waited for {thing}", who=wait.look.heading.word("agent"), thing=thing)
         return _wait_cause(data, trouble, wait, clause)._replace(basis=Basis.STATED, confidence=LIKELY)
     if not trouble.timed_out or not (wait.kind or wait.look.heading.word("unit")):
@@ -67,6 +71,46 @@ def _wait_cause(data: ClusterData, trouble: Trouble, wait: LastingWait, clause: 
         fix=(_step(wait, trouble.node),),
         key=(wait.kind, *sorted(wait.objects)),
     )
+
+
+def _with_holder(data: ClusterData, wait: LastingWait, cause: Cause) -> Cause:
+    """Add who froze the file system, or who is at the other end of the pipe, if other files show that."""
+    if cause.node is None:
+        return cause
+    words = {"path": wait.chain[-1].word("object"), "node": cause.node}
+    if job := freezer_of(data, cause.node, wait):
+        sentence = Phrase(
+            "On {node}, {occasion} at {time}. It uses a tool that freezes file systems, and names {path}.",
+            occasion=job.clause,
+            time=format_time(job.begin_us),
+            **words,
+        )
+        step = Phrase(
+            "Have {name} thaw {path} well within the timeout, or run it in maintenance mode.", name=job.name, **words
+        )
+        proof = quotes(data, (source for _, source in job.texts[:1] + job.texts[-1:]))
+        return cause._replace(
+            clause=Phrase("{where} after {occasion}", where=cause.clause, occasion=job.clause),
+            parts=(*cause.parts, Part(Aspect.CHANGED, sentence, proof, is_trigger=True)),
+            fix=(step,),
+        )
+    if end := other_end_of(data, cause.node, wait):
+        sentence = Phrase(
+            "When the files were gathered, {who} had {path} among its arguments.", who=end.program, **words
+        )
+        step = Phrase("Find out why {who} no longer served {path} on {node}.", who=end.program, **words)
+        if end.peer:
+            unsent = Phrase("It had {count} bytes queued for {address}.", address=end.peer, count=end.unsent)
+            sentence = Phrase.joined([sentence, unsent])
+            step = Phrase(
+                "Find out why {address} does not read what {who} sends it.", address=end.peer, who=end.program
+            )
+        return cause._replace(
+            clause=Phrase("{text} ({who})", text=cause.clause, who=end.program),
+            parts=(*cause.parts, Part(Aspect.CAUSE, sentence, quotes(data, end.sources))),
+            fix=(step,),
+        )
+    return cause
 
 
 def _sightings(data: ClusterData, wait: LastingWait) -> Part:

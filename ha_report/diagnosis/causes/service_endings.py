@@ -21,6 +21,7 @@ from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.evidence.gather import evidence_on
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import LIKELY
+from ha_report.logs.lines.message_clarity import Clarity
 from ha_report.logs.lines.message_form import LogLevel, is_shutdown_request
 from ha_report.results.finding import Basis
 from ha_report.times import SECOND
@@ -106,12 +107,13 @@ def signal_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
     return None
 
 
-def was_killed_after(signal: Cause | None, error: ProgramMessage | None) -> bool:
-    """Say whether a service survived one of its errors, and was later ended by SIGKILL."""
+def is_beside_kill(signal: Cause | None, error: ProgramMessage | None) -> bool:
+    """Say whether an error does not explain the end of a service that got SIGKILL: it survived it, or it has no reason."""
     if not (signal and signal.message and signal.message.time_us and error):
         return False
-    is_earlier = error.origin is MessageOrigin.SERVICE and is_before(error, signal.message.time_us - SECOND)
-    return is_earlier and signal.open_question == WHO_SENT_THE_SIGNAL
+    if error.origin is not MessageOrigin.SERVICE or signal.open_question != WHO_SENT_THE_SIGNAL:
+        return False
+    return error.clarity < Clarity.REASON or is_before(error, signal.message.time_us - SECOND)
 
 
 def shutdown_request_line(data: ClusterData, trouble: Trouble) -> ProgramMessage | None:

@@ -10,7 +10,12 @@ from ha_report.cluster.operations.model import Failure
 from ha_report.copies.agent_tables import TABLES
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.causes.cause import MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.deciding_line import deciding_line, irrelevant_messages, only_finds_service_down
+from ha_report.diagnosis.causes.deciding_line import (
+    deciding_line,
+    irrelevant_messages,
+    only_finds_service_down,
+    stated_wait,
+)
 from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.causes.program_messages import messages_of
 from ha_report.diagnosis.causes.service_endings import was_ended_from_outside
@@ -21,11 +26,13 @@ from ha_report.diagnosis.causes.symptom_match import (
     searchable_text,
     symptom_in_messages,
 )
+from ha_report.evidence.stated_waits import says_it_waits
+from ha_report.evidence.statements import is_clients_complaint
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS, BREADTH_ONE_AGENT, CLUSTER_DAEMONS, Symptom
 from ha_report.logs.lines.message_clarity import Clarity, clarity
-from ha_report.logs.lines.message_form import without_varying_numbers
+from ha_report.logs.lines.message_form import LogLevel, without_varying_numbers
 from ha_report.logs.lines.named_things import Error
 from ha_report.logs.lines.timestamps import stamp_of
 from ha_report.logs.reader.message import text_and_level
@@ -53,7 +60,7 @@ def symptom_for(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     if trouble.agent is None and trouble.failure is None:
         return None
     symptom_match = _first_with_cause(_agent_symptoms(trouble))
-    if stated := _stated_by_replicas(data, trouble, symptom_match):
+    if stated := _stated_by_replicas(data, trouble, symptom_match) or _wait_symptom(data, trouble):
         return stated
     if symptom_match is None or symptom_match.symptom.restates or trouble.timed_out:
         symptom_match = _first_with_cause(filter(None, (_service_symptom(data, trouble), symptom_match)), symptom_match)
@@ -80,6 +87,14 @@ def _stated_by_replicas(data: ClusterData, trouble: Trouble, of_agent: FoundSymp
     from ha_report.diagnosis.causes.replica_symptoms import replica_symptom  # noqa: PLC0415 - only with replication
 
     return replica_symptom(data, trouble)
+
+
+def _wait_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
+    """Return the row for what the service says it was waiting for."""
+    if (wait := stated_wait(data, trouble)) is None:
+        return None
+    found = _match_messages(trouble, trouble.agent, [wait.words], trouble.operation, trouble.rc)
+    return found._replace(is_from_service=True, logged=wait.logged) if found and found.symptom.waits else None
 
 
 def _first_with_cause(matches: Iterable[FoundSymptom], otherwise: FoundSymptom | None = None) -> FoundSymptom | None:
@@ -131,6 +146,9 @@ def _service_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None
     If the agent timed out waiting for the service, such a message shows that more time would not have helped.
     """
     lines = [line for line in messages_of(data, trouble) if line.origin is MessageOrigin.SERVICE]
+    lines = [line for line in lines if line.level >= LogLevel.ERROR or not says_it_waits(line.words)]  # it may be over
+    if any(line.level is LogLevel.FATAL and line.clarity is Clarity.REASON for line in lines):
+        lines = [line for line in lines if not is_clients_complaint(line.words)]
     if was_ended_from_outside(data, trouble):
         lines = [line for line in lines if line.speaker == "systemd"]
     if _symptom_in_lines(data, trouble, lines) is None:
@@ -153,7 +171,8 @@ def _service_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None
 
 def _is_client_error(trouble: Trouble, symptom_match: FoundSymptom) -> bool:
     """Say whether the agent only reports, as a client, that its service did not respond or rejected the login."""
-    is_down = symptom_match.confidence != CERTAIN and only_finds_service_down(symptom_match.message)
+    is_turned_away = any(is_clients_complaint(event.text) for event in trouble.reports[:_FIRST_LINES])
+    is_down = symptom_match.confidence != CERTAIN and (is_turned_away or only_finds_service_down(symptom_match.message))
     return not symptom_match.symptom.is_site_specific and (is_down or _was_login_rejected(trouble))
 
 

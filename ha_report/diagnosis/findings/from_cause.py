@@ -8,12 +8,12 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.diagnosis.advice import watch
-from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.causes.cause import WHY_IT_CRASHED, Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.decide import decide
 from ha_report.diagnosis.causes.service_endings import was_ended_from_outside
 from ha_report.diagnosis.causes.symptom_match import FoundSymptom
 from ha_report.diagnosis.findings.new_claim import claim_on
-from ha_report.diagnosis.findings.remedy import FindingFrame, remedy_for, service_config_files
+from ha_report.diagnosis.findings.remedy import FindingFrame, protected_config_files, remedy_for
 from ha_report.diagnosis.findings.title import open_question_of, quotation_clause, title_of_trouble
 from ha_report.knowledge.confidence import CERTAIN, POSSIBLE, shown_confidence
 from ha_report.logs.lines.citations import cite
@@ -273,8 +273,9 @@ def _uncollected_files_note(data: ClusterData, decision: Decision) -> Iterator[P
     trouble = decision.trouble
     if trouble.is_state or decision.fact or decision.cause.basis.names_cause or not (trouble.lasts and trouble.node):
         return
-    files = service_config_files(data, trouble, only_protected=True)
-    if files and not was_ended_from_outside(data, trouble):
+    files = protected_config_files(data, trouble)
+    has_crashed = trouble.operation == "monitor" and decision.cause.open_question == WHY_IT_CRASHED
+    if files and not (has_crashed or was_ended_from_outside(data, trouble)):
         sentence = Phrase(
             "The bundle lacks the text of {paths}, which only some accounts may read. collect --service-config all gathers it.",
             paths=listed(file.path for file in files),

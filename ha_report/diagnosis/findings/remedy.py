@@ -6,11 +6,15 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.config.service_names import matches_program_name
+from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.model.node_system import ConfigFile
 from ha_report.cluster.nodes.node_paths import is_below, is_log_path, is_program_path
 from ha_report.cluster.nodes.service_config_differences import config_files
+from ha_report.cluster.operations.agent_traces import trace_of
+from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import Command, agent_log, diagnostic_steps, is_command
-from ha_report.diagnosis.advice.logs_and_checks import has_log
+from ha_report.diagnosis.advice.logs_and_checks import has_log, own_log_step
+from ha_report.diagnosis.advice.traces import trace_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.symptom_match import classify_message, subjects_of
 from ha_report.logs.lines.message_clarity import Clarity
@@ -52,7 +56,7 @@ def remedy_for(
         first_steps += _justified(decision.fact.fix, Basis.NONE) or _fact_steps(decision.fact)
     reason = cause.quotation or decision.reason
     if not first_steps and reason and steps == (*frame.before, *frame.after):
-        first_steps = _correction_steps(data, trouble, reason, peers)
+        first_steps = _correction_steps(trouble, reason, peers)
     # The steps after a failed stop protect the data, and stay first.
     insert_at = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
     insert_at = insert_at or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
@@ -74,6 +78,10 @@ def _usual_steps(data: ClusterData, decision: Decision, frame: FindingFrame, dra
     is_from_service = message and message.origin is MessageOrigin.SERVICE
     if is_gathered or is_from_service or has_log(data, trouble.node, trouble.time_us):
         steps = _without_log_search(agent_log(data, trouble.resource), steps)
+    if is_from_service or any(lead.origin is MessageOrigin.SERVICE for lead in decision.leads):
+        steps = tuple(step for step in steps if step != own_log_step(trouble.resource, trouble.node, trouble.time_us))
+    elif trouble.failure and _gave_no_reason(decision):
+        steps = _with_trace(data, trouble, trouble.failure, steps)
     reason = cause.quotation or decision.reason
     if reason is None or reason.origin > MessageOrigin.AGENT or reason.clarity is not Clarity.REASON:
         return steps
@@ -83,6 +91,26 @@ def _usual_steps(data: ClusterData, decision: Decision, frame: FindingFrame, dra
     if row.restates and reason.origin is MessageOrigin.SERVICE and not row.longer_timeout_may_help:
         return *frame.before, *frame.after
     return steps
+
+
+def _gave_no_reason(decision: Decision) -> bool:
+    """Say whether an agent reported an error, and nothing tells why.  That a service is not running is no such error."""
+    trouble, cause = decision.trouble, decision.cause
+    has_error = not trouble.timed_out and (trouble.operation, trouble.rc) != ("monitor", OcfRc.NOT_RUNNING)
+    is_unexplained = cause.basis is Basis.NONE and cause.rests_on_rule and not decision.fact
+    return has_error and is_unexplained and decision.reason is None
+
+
+def _with_trace(data: ClusterData, trouble: Trouble, failure: Failure, steps: tuple[str, ...]) -> tuple[str, ...]:
+    """Put the trace in place of the advice to read the service's log.  Logs that were not gathered come first."""
+    if not (trace_of(data, failure) or has_log(data, trouble.node, trouble.time_us)):
+        return steps
+    trace = tuple(trace_steps(data, failure))
+    own_log = own_log_step(trouble.resource, trouble.node, trouble.time_us)
+    if trace and own_log in steps:
+        index = steps.index(own_log)
+        return *steps[:index], *trace, *steps[index + 1 :]
+    return (*trace, *steps) if trace_of(data, failure) else steps
 
 
 def changes_node(step: str) -> bool:
@@ -132,9 +160,7 @@ def _program_advice_steps(decision: Decision) -> tuple[str, ...]:
     return ()
 
 
-def _correction_steps(
-    data: ClusterData, trouble: Trouble, reason: ProgramMessage, peers: Sequence[Decision]
-) -> tuple[str, ...]:
+def _correction_steps(trouble: Trouble, reason: ProgramMessage, peers: Sequence[Decision]) -> tuple[str, ...]:
     """Return the step that says where to look for what a message reports, if the files show that."""
     node = listed(peer.trouble.node for peer in peers if peer.trouble.node) or trouble.node or Phrase("the node")
     subjects = subjects_of(classify_message(reason.words))
@@ -142,15 +168,11 @@ def _correction_steps(
         path for path in subjects if path.startswith("/") and not (is_log_path(path) or is_program_path(path))
     ]:
         return (Phrase("On {node}, correct what the message reports about {paths}.", node=node, paths=listed(paths)),)
-    if paths := [file.path for file in service_config_files(data, trouble)]:
-        return (
-            Phrase("On {node}, check whether a setting in {paths} causes this error.", node=node, paths=listed(paths)),
-        )
     return ()
 
 
-def service_config_files(data: ClusterData, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
-    """Return the first few configuration files that are named after the service or referenced by its parameters."""
+def protected_config_files(data: ClusterData, trouble: Trouble) -> list[ConfigFile]:
+    """Return the first few unread configuration files that are named after the service or in its parameters."""
     if not trouble.node:
         return []
     files = config_files(data, trouble.node).values()
@@ -161,7 +183,7 @@ def service_config_files(data: ClusterData, trouble: Trouble, *, only_protected:
         if is_below(file.path, *paths)
         or any(matches_program_name(part, trouble.speakers) for part in file.path.split("/"))
     )
-    return [file for file in matching if file.is_protected or not only_protected][:_MAX_FILES]
+    return [file for file in matching if file.is_protected][:_MAX_FILES]
 
 
 def _without_log_search(search: Command, steps: tuple[str, ...]) -> tuple[str, ...]:

@@ -11,6 +11,7 @@ from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, Message
 from ha_report.diagnosis.causes.trigger import Trigger, trigger_clause
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.evidence.stated_waits import says_it_waits
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.results.finding import WHAT_LED_TO_IT, Basis
@@ -94,7 +95,8 @@ def _reasons(decision: Decision) -> Iterator[tuple[str, ProgramMessage | None]]:
         return
     if clause:
         yield clause, quotation
-    if quotation and not (clause and _is_essential(cause, quotation)):
+    is_wait = quotation is not None and decision.trouble.timed_out and says_it_waits(quotation.words)
+    if quotation and not (clause and (is_wait or _is_essential(cause, quotation))):
         yield quotation_clause(quotation), None
 
 

@@ -11,12 +11,20 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
-from ha_report.cluster.config.lookups import configurations, sbd_settings
+from ha_report.cluster.config.lookups import configurations, parameters_of, sbd_settings
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import PathStatus
 from ha_report.cluster.model.probe_state import ProbeState
 from ha_report.cluster.nodes.node_lookups import mount_of, packages_of, sysctl_of
-from ha_report.cluster.nodes.node_paths import is_program_path, path_ancestors, provider_of, status_of, statuses_of
+from ha_report.cluster.nodes.node_paths import (
+    cluster_mounts,
+    is_below,
+    is_program_path,
+    path_ancestors,
+    provider_of,
+    status_of,
+    statuses_of,
+)
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.token_timeout import (
     DEFAULT_TOKEN_MS,
@@ -273,16 +281,20 @@ def no_space(inquiry: Inquiry) -> TestResult:
     """Test whether a file system is full: the kernel gives the same error for too many semaphores or watches."""
     fullest = max(disks_of(inquiry), key=lambda disk: disk.used_percent, default=None)
     is_quota = any("quota" in message.words for message in inquiry.messages)
-    if (
-        not _is_node_data_relevant(inquiry)
-        or is_quota
-        or fullest is None
-        or fullest.used_percent >= NEARLY_FULL_PERCENT
-    ):
+    if not _is_node_data_relevant(inquiry) or is_quota or _lacks_cluster_mount(inquiry):
+        return _UNKNOWN
+    if fullest is None or fullest.used_percent >= NEARLY_FULL_PERCENT:
         return _UNKNOWN
     words = {"node": inquiry.node, "percent": str(fullest.used_percent)}
     fact = Phrase("When the files were gathered, df showed no more than {percent} % in use on {node}.", **words)
     return TestResult(holds=False, fact=fact, sources=(fullest.source,), is_sure=False)
+
+
+def _lacks_cluster_mount(inquiry: Inquiry) -> bool:
+    """Say whether a parameter lies on a file system of the cluster that the node's df did not show, as after a move."""
+    values = (parameters_of(inquiry.data, inquiry.resource) or {}).values()
+    absent = cluster_mounts(inquiry.data) - {disk.mount for disk in disks_of(inquiry)}
+    return any(is_below(value, *absent) for value in values)
 
 
 def no_memory(inquiry: Inquiry) -> TestResult:

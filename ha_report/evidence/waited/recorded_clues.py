@@ -9,7 +9,7 @@ from ha_report.cluster.nodes.recorder_lines import RecorderLine, records_between
 from ha_report.cluster.time_tolerances import TOP_USER_HOLDS
 from ha_report.evidence.waited.node_silence import NodeSilence
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
-from ha_report.evidence.waited.wait_words import awaited, halted_state, top_use, who
+from ha_report.evidence.waited.wait_words import awaited, halted_state, program_of, top_use, who
 from ha_report.results.trouble_evidence import Clue
 from ha_report.times import instant
 from ha_report.translation import Phrase
@@ -23,7 +23,8 @@ def recorded_clues(
     if silence:
         yield _clue(data, silence.observation, *silence.lines)
     if wait:
-        yield _clue(data, wait_sentence(wait), *wait.lines)
+        is_idle = wait.kind in ("", "sleep") and not awaited(wait)  # as most operations are, most of the time
+        yield _clue(data, wait_sentence(wait), *wait.lines)._replace(is_minor=is_idle)
         yield from _bystanders(data, wait)
         if top := top_user_for(data, trouble.node, wait):
             yield _clue(data, top_use(top), top)
@@ -83,7 +84,7 @@ def _bystanders(data: ClusterData, wait: LastingWait) -> Iterator[Clue]:
     look, own = wait.look, wait.chain[0]
     server = look.blocker_of(own)
     if server and wait.kind == "queue":
-        programs = Counter(member.word("program") for member in look.family([server]))
+        programs = Counter(map(program_of, look.family([server])))
         processes = ", ".join(f"{count} × {program}" for program, count in programs.items())
         sentence = Phrase(
             "the server's queue held {queue}; its processes included {processes}",

@@ -4,10 +4,18 @@ from itertools import pairwise
 
 from ha_report.cluster.nodes.recorder_lines import RecorderLine
 from ha_report.evidence.waited.slow_runs import LastingWait, Look, kind_of
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import alternatives
 
+_TITLE = lazy_compile(r"([\w.-]+): ")
 _SHARED_UNITS = ("pacemaker", "corosync", "cron", "ssh", "user@")  # they say nothing of who a process is
+
+
+def program_of(process: RecorderLine) -> str:
+    """Return the program of a process.  A server that sets its own title begins it with its name and a colon."""
+    title = _TITLE.match(process.command)
+    return title[1] if title else process.word("program")
 
 
 def who(process: RecorderLine) -> str:
@@ -16,8 +24,8 @@ def who(process: RecorderLine) -> str:
         return Phrase("the cron job {name}", name=job)
     unit = process.word("unit")
     if unit.endswith(".service") and not unit.startswith(_SHARED_UNITS):
-        return Phrase("{program} ({unit})", program=process.word("program"), unit=unit)
-    return process.word("program")
+        return Phrase("{program} ({unit})", program=program_of(process), unit=unit)
+    return program_of(process)
 
 
 def awaited(wait: LastingWait) -> str | None:
@@ -50,7 +58,7 @@ def _thing(look: Look, process: RecorderLine, objects: tuple[str, ...]) -> str |
     kind, name, blocker = kind_of(process), process.word("object"), look.blocker_of(process)
     other = who(blocker) if blocker else Phrase("another process")
     if kind in ("stopped", "frozen"):
-        return Phrase("{who}, which was {state}", who=process.word("program"), state=halted_state(look, process))
+        return Phrase("{who}, which was {state}", who=program_of(process), state=halted_state(look, process))
     if kind == "lock":
         return Phrase("the lock on {path|a file}, which {who} held", path=name or None, who=other)
     if kind == "dns":

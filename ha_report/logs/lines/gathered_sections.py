@@ -18,3 +18,10 @@ def gathered_sections(data: ClusterData, node: str, name: str) -> dict[str, list
             elif line.text:
                 lines.append(line)
     return sections
+
+
+def gathered_lines(data: ClusterData, node: str, name: str) -> list[Evidence]:
+    """Return the first lines of a node's files with that name."""
+    named = (entry for entry in data.inputs if entry.path.endswith(f"/{name}"))
+    files = (entry.path for entry in named if entry.node == node or f"/{entry.path}".endswith(f"/{node}/{name}"))
+    return [line for file in files for line in data.quotes.line_range(file, 1, _MAX_LINES)]

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.logs.lines.message_clarity import Clarity, clarity
+from ha_report.logs.lines.message_clarity import Clarity, clarity, has_path_or_quoted_name
 from ha_report.logs.lines.message_form import clause_of, is_generic_error
 
 _MAX_SEARCHED_LENGTH = 2048  # characters of a line
@@ -22,6 +22,8 @@ EXCEPTION = lazy_compile(
 _PROGRAMMING_ERROR = lazy_compile(r"(?:Import|Attribute|Syntax|Indentation|Name)Error: ")
 _PYTHON_FILE = lazy_compile(r'File "(/[^"]+)"')
 DETAIL_OR_HINT = lazy_compile(r"(?:^|[\] ])(?P<kind>DETAIL|HINT): +(?P<words>.*)")
+# A heading between rows of signs, which only announces an error.
+_BANNER = lazy_compile(r"(?i)([*=!#])\1{2,} .{0,60}\b(?:error|fatal|failure)\b.{0,60} \1{3,}$")
 _SENTENCE_END = lazy_compile(r"(?<=[.!?;]) +(?=[A-Z])")
 _ADVICE = lazy_compile(
     r"(?i)(?:^|[:,;] (?:then )?|\bplease |\byou (?:must|should|need to|can|may|might)(?: need to| want to| have to)? )"
@@ -48,6 +50,11 @@ def is_stack_frame(message: str) -> bool:
     return _FRAME.match(message[:_MAX_SEARCHED_LENGTH]) is not None
 
 
+def is_banner(message: str) -> bool:
+    """Say whether a line announces an error that the next lines describe."""
+    return _BANNER.match(message.strip()) is not None
+
+
 def gist_of(indexes: range, messages: Sequence[str]) -> MultilineMessage:
     """Return the words that stand for some lines that belong together."""
     if TRACEBACK in messages[0] and len(messages) > 1 and not is_stack_frame(messages[-1]):
@@ -62,6 +69,8 @@ def gist_of(indexes: range, messages: Sequence[str]) -> MultilineMessage:
             key=lambda exception: clarity(exception[1].split(": ", 1)[-1].replace("Error: ", "")) >= Clarity.REASON,
         )
         return MultilineMessage(indexes, index, clause_of(words), is_exception=True)
+    if is_banner(messages[0]) and len(messages) > 1:
+        return _gist_below_banner(indexes, messages)
     words, hint = clause_of(messages[0]), ""
     for message in [message for message in messages[1:] if not is_stack_frame(message)][:_MAX_JOINED_LINES]:
         addition = DETAIL_OR_HINT.search(message)
@@ -74,6 +83,13 @@ def gist_of(indexes: range, messages: Sequence[str]) -> MultilineMessage:
     if len(messages) > 1:
         words = clause_of(words)
     return MultilineMessage(indexes, indexes[0], words, hint.rstrip(". "))
+
+
+def _gist_below_banner(indexes: range, messages: Sequence[str]) -> MultilineMessage:
+    """Return the lines that a banner announces.  The first that names a path or quotes something stands for them."""
+    lines = [clause_of(message) for message in messages[1 : _MAX_JOINED_LINES + 1]]
+    culprit = next((number for number, line in enumerate(lines) if has_path_or_quoted_name(line)), 0)
+    return MultilineMessage(indexes, indexes[1 + culprit], clause_of(" ".join(lines)))
 
 
 def advice_in(message: str) -> str | None:

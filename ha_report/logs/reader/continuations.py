@@ -14,6 +14,7 @@ from ha_report.logs.lines.message_gist import (
     TRACEBACK,
     MultilineMessage,
     gist_of,
+    is_banner,
     is_stack_frame,
 )
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
@@ -57,6 +58,8 @@ def _continues_statement(head: tuple[str, str], previous: tuple[str, str], line:
         return previous is head or _INDENTED.match(previous[0]) is not None
     if TRACEBACK in message:
         return False
+    if is_banner(head[1][:MAX_QUOTE_LENGTH]):
+        return _is_of_same_process(head[0], text)
     if previous is head and _is_split_error(head[1], message):
         return True
     if (
@@ -69,6 +72,11 @@ def _continues_statement(head: tuple[str, str], previous: tuple[str, str], line:
         return is_stack_frame(previous[1])
     is_exception_of_head = match is not None and previous is head and not EXCEPTION.match(head[1][:MAX_QUOTE_LENGTH])
     return is_exception_of_head or (is_indented and not _INDENTED.match(head[0]))
+
+
+def _is_of_same_process(first: str, second: str) -> bool:
+    tags = [tag[0] if (tag := PROCESS_TAG.search(line, 0, MAX_QUOTE_LENGTH)) else None for line in (first, second)]
+    return tags[0] == tags[1]
 
 
 def _is_split_error(first: str, second: str) -> bool:

@@ -90,6 +90,7 @@ CALLS = {
     "choose_etcd_seed": [("r_st", "node01 node02")],
     "unlock_postgresql": [("r_st", "node01")],
     "rebuild_replica": [("r_st", "node01")],
+    "catch_up_from_archive": [("r_app", "node01", "000000010000000000000003")],
     "rebuild_standby": [("r_app", "node01")],
     "recover_crashed_primary": [("r_st", "node01")],
     "remove_node_entry": [("3",), (None,)],

@@ -63,9 +63,10 @@ def test_a_setting_is_found_by_the_words_of_its_name(tmp_path):
     assert finding.remedy[0].startswith("Check line 2 of /etc/shop/shop.conf on blue")
 
 
-def test_without_such_a_line_the_step_names_the_configuration(tmp_path):
+def test_without_such_a_line_no_step_blames_the_configuration(tmp_path):
     finding = first_finding(tmp_path, "licence has expired", "a 1", "a 1")
-    assert finding.remedy[0] == "On blue, check whether a setting in /etc/shop/shop.conf causes this error."
+    assert "licence has expired" in finding.title
+    assert not any("shop.conf" in step for step in finding.remedy)
 
 
 def findings_on(folder, *results):

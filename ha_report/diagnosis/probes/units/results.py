@@ -16,6 +16,7 @@ from ha_report.diagnosis.probes.units.unit_inquiry import (
     is_drop_in,
     is_set_by_command,
 )
+from ha_report.evidence.gather import evidence_on
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
@@ -263,6 +264,9 @@ def slow_stop_fault(service: UnitInquiry) -> Fault | None:
     title = Phrase("it did not exit within {own} s, and systemd kills it only after TimeoutStopSec={theirs}", **words)
     why = inquiry.fact(Phrase("The cluster gave up before systemd did."), log_match[1].source, stop_timeout.source)
     setting = service.untried_setting("ExecStop", "KillSignal", "KillMode", "TimeoutStopSec", "TimeoutSec")
+    faulty_setting = setting if setting and not setting.name.startswith("Timeout") else None
+    if faulty_setting is None and evidence_on(inquiry.data, inquiry.trouble).stated_wait:
+        return None  # the timeouts are only how it ended
     longer = set_timeout(
         inquiry.data,
         resource.id,
@@ -274,10 +278,7 @@ def slow_stop_fault(service: UnitInquiry) -> Fault | None:
     sooner = service.override_steps(
         f"TimeoutStopSec={max(cluster_timeout_s - _STOP_MARGIN_S, cluster_timeout_s // 2, 1)}"
     )
-    if setting and not setting.name.startswith("Timeout"):
-        fix = service.undo_steps(setting)
-    else:
-        fix = (*longer, step, *sooner)
+    fix = service.undo_steps(faulty_setting) if faulty_setting else (*longer, step, *sooner)
     parts = [why]
     if (command := service.unit.get("ExecStop")) and command != setting:
         parts.append(inquiry.fact(Phrase("Its unit has ExecStop={command}.", command=command.value), command.source))

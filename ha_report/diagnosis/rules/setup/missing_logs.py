@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
-from ha_report.cluster.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event
+from ha_report.cluster.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event, InputFile, Source
 from ha_report.cluster.nodes.membership_changes import other_names
 from ha_report.cluster.operations.folded_failures import failures
 from ha_report.cluster.time_tolerances import LOG_LAG
@@ -49,7 +49,7 @@ def log_gap(data: ClusterData) -> Iterator[Finding]:
         writers = {event.writer for event in data.event_rows}  # a central log has lines from several nodes
         missing = [node for node in missing if hosts[node].isdisjoint(writers)]
     if missing:
-        if any(file.node in missing and file.is_log and file.last_time_us for file in data.inputs):
+        if any(_writer_of(data, file) in missing for file in data.inputs if file.is_log and file.last_time_us):
             title = Phrase("The logs have no cluster messages from {missing}", missing=listed(missing))
         else:
             title = Phrase("No logs from {missing} were read", missing=listed(missing))
@@ -87,6 +87,11 @@ def log_gap(data: ClusterData) -> Iterator[Finding]:
             truncated[0].node,
             (Phrase("Get an undamaged copy."),),
         )
+
+
+def _writer_of(data: ClusterData, log: InputFile) -> str | None:
+    """Return the node of a log.  One without cluster messages may be assigned to none, though its lines name their host."""
+    return log.node or data.fields_of(data.quotes.evidence(Source(log.path, 1)).text).node
 
 
 def _absent_file_findings(data: ClusterData) -> Iterator[Finding]:

@@ -1,0 +1,35 @@
+"""What a service itself said it was waiting for when one of its operations timed out."""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.operations.failed_and_healthy_periods import timed_out_run
+from ha_report.evidence.statements import is_addition, joined_statements
+from ha_report.evidence.voice import voice_of
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.node_messages import node_messages
+from ha_report.troubles.model import Trouble
+
+# An idle server waits for its clients, too.
+_WAITING = lazy_compile(
+    r"(?i)\bwaiting (?:up to \d+ ?\w* )?(?:for|on|until) "
+    r"(?!(?:new |incoming |a |the next )?(?:client )?(?:connection|request|client|job|message|event|work|input)s?\W*(?:$|on ))"
+)
+
+
+def says_it_waits(text: str) -> bool:
+    """Say whether a message reports a wait for something other than work."""
+    return _WAITING.search(text, 0, MAX_QUOTE_LENGTH) is not None
+
+
+def stated_wait_in(data: ClusterData, trouble: Trouble) -> LogMessage | None:
+    """Return the first message of the timed-out run that reports a wait, and is the last word of its process."""
+    run = timed_out_run(data, trouble.failure)
+    if run is None:
+        return None
+    voice = voice_of(data, trouble)
+    logged = filter(voice.wrote, node_messages(data, trouble.node, run, voice.may_have_written))
+    own = joined_statements(message for message in logged if not message.resource and message.program != "systemd")
+    last_words = {(message.program, message.pid): message for message in own if not is_addition(message)}
+    waits = (message for message in last_words.values() if says_it_waits(message.text))
+    return min(waits, key=lambda message: message.time_us, default=None)

@@ -1,0 +1,211 @@
+"""The line that tells the cause leads, and what has no tie to the failure stays off the screen."""
+
+import pytest
+
+from ha_report.content.chosen_evidence import with_evidence
+from ha_report.diagnosis.engine import findings_of
+from reports.findings.evidence_parts import with_clues
+from reports.findings.labelled_parts import labelled_parts
+from tests.copies.replicated_clusters import cluster
+from tests.support.timed_logs import CONTROLLER, at, failed, line, logs, started
+
+TIMED_OUT = line(900, f"{CONTROLLER} Result of monitor operation for shop on node01: Timed Out after 20s")
+STOP_TIMED_OUT = line(900, f"{CONTROLLER} Result of stop operation for shop on node01: Timed Out after 20s")
+
+
+@pytest.fixture
+def diagnose(tmp_path):
+    def diagnosed(syslog=(), own=(), agent="ocf:acme:shop", log="/var/log/shop/out.log", **others):
+        files = {
+            "node01/cib.txt": [f"primitive shop {agent} op monitor interval=10 timeout=20"],
+            "node01/syslog": sorted([*started(0), *syslog]),
+            "node01/service_logs.txt": own_log(log, own),
+            "node02/syslog": [line(0, "pacemakerd[1]:  notice: Starting Pacemaker 2.1.5", "node02")],
+            **others,
+        }
+        with logs(tmp_path, files) as data:
+            return with_evidence(data, findings_of(data))[0]
+
+    return diagnosed
+
+
+def own_log(path, rows):
+    return [f"==> {path}", *(f"2026-11-23 00:{second // 60:02}:{second % 60:02} {text}" for second, text in rows)]
+
+
+def screen(finding):
+    """Return what stands below the title."""
+    return [
+        part.words or part.sentence for group in with_clues(labelled_parts(finding), finding) for part in group.parts
+    ]
+
+
+def index_of(words, texts):
+    return next(index for index, text in enumerate(texts) if words in text)
+
+
+def test_clues_are_shown_by_their_level_and_not_by_their_time(diagnose):
+    own = [(890, "WARNING: peer is slow"), (891, "ERROR: ledger unbalanced"), (892, "FATAL: journal torn"), (893, "PANIC: bad page 7")]  # fmt: skip
+    finding = diagnose([failed(900)], own)
+    texts = [finding.title, *screen(finding)]
+    assert index_of("bad page", texts) < index_of("ledger unbalanced", texts) < index_of("peer is slow", texts)
+
+
+def test_chatter_and_the_complaints_of_clients_do_not_stand_beside_an_error(diagnose):
+    own = [
+        (890, "[7] LOG:  ledger was not closed"),
+        (891, "[8] FATAL:  the database system is starting up"),
+        (892, "[7] PANIC:  could not open ledger: Permission denied"),
+        (892, "[7] HINT:  You will have to use a backup, which is not fun."),
+    ]
+    text = " ".join(screen(diagnose([failed(900)], own)))
+    assert "could not open ledger" in text
+    assert "not closed" not in text
+    assert "starting up" not in text
+
+
+def test_redis_marks_what_matters(diagnose):
+    rows = ["* Cannot be bothered, will retry", "# Redis crashed by signal: 11", "* Saving is not due"]
+    own = ["==> /var/log/shop/out.log", *(f"7:M 23 Nov 2026 00:14:5{n}.000 {row}" for n, row in enumerate(rows))]
+    said = diagnose([failed(900)], **{"node01/service_logs.txt": own}).observed.said
+    assert [clue.text for clue in said if not clue.is_minor] == ["# Redis crashed by signal: 11"]
+
+
+def test_an_error_below_a_banner_is_quoted_with_its_culprit(diagnose):
+    rows = ["*** FATAL SETUP ERROR ***", "Reading the setup, at line 7", ">>> 'colour purpel'", "no such colour"]
+    said = [line(901 + index / 100, f"shop[44]: {row}") for index, row in enumerate(rows)]
+    finding = diagnose([*started(900, result="error"), *said], agent="systemd:shop")
+    assert "'colour purpel' no such colour" in finding.title
+    assert len([text for text in screen(finding) if "purpel" in text]) == 1, screen(finding)
+
+
+def test_a_reason_outranks_the_signal_and_a_client_does_not(diagnose):
+    killed = "[7] LOG:  server process (PID 9) was terminated by signal {}"
+    panic = diagnose(
+        [failed(900)], [(890, "[9] PANIC:  could not open ledger: Input/output error"), (890, killed.format(6))]
+    )
+    assert "could not open ledger" in panic.title
+    client = line(891, "shop[44]: error: server closed the connection unexpectedly")
+    assert "killed by signal 9" in diagnose([client, failed(900)], [(890, killed.format(9))]).title
+
+
+@pytest.mark.parametrize(
+    ("rows", "is_quoted"),
+    [
+        (["waiting for the printer to finish"], True),
+        (["waiting for the printer to finish", "printed"], False),
+        (["waiting for connections"], False),
+    ],
+    ids=["last word", "it went on", "idle"],
+)
+def test_a_timeout_is_headed_by_what_the_service_said_it_waited_for(diagnose, rows, is_quoted):
+    title = diagnose([STOP_TIMED_OUT], [(890, row) for row in rows]).title
+    assert "timed out" in title
+    assert ("waiting for" in title) == is_quoted
+
+
+@pytest.mark.parametrize(("later", "is_blamed"), [([], True), ([(891, "* 1 of 1 replicas are in sync")], False)])
+def test_a_replica_is_blamed_only_while_redis_waits_for_it(diagnose, later, is_blamed):
+    own = [(890, "* Waiting for replicas before shutting down."), *later]
+    finding = diagnose([STOP_TIMED_OUT], own, agent="systemd:redis-server", log="/var/log/redis/redis-server.log")
+    assert ("a replica to catch up" in finding.title) == is_blamed
+    assert any("shutdown-timeout" in step for step in finding.remedy) == is_blamed
+
+
+@pytest.mark.parametrize(("result", "is_blamed"), [(TIMED_OUT, True), (failed(900), False)], ids=["timeout", "error"])
+def test_a_table_lock_and_its_holder_explain_only_a_timeout(diagnose, result, is_blamed):
+    own = [
+        (890, "[12] LOG:  process 12 still waiting for AccessShareLock on relation 7 of database 5 after 1000.1 ms"),
+        (890, "[12] DETAIL:  Process holding the lock: 4711. Wait queue: 12."),
+        (890, "[12] STATEMENT:  select 1 from sales"),
+    ]
+    finding = diagnose([result], own, agent="ocf:heartbeat:pgsql", log="/var/log/postgresql/main.log")
+    assert ("table lock" in finding.title) == ("process ID 4711" in finding.cause) == is_blamed
+
+
+def recorded(*processes):
+    looks = (
+        f"2026-11-23T00:14:{second}.000Z {text} ;"
+        for second in (50, 54, 58)
+        for text in (f"operation id=5 resource=shop action=monitor age={second - 40}", *processes)
+    )
+    return {"node01/recorder.txt": ["# ha-report: recorder", "format 1", *looks]}
+
+
+@pytest.mark.parametrize(
+    ("command", "is_named"), [("fsfreeze -f /srv", True), ("fsfreeze -f /opt", False), ("fsfreeze -u /srv", False)]
+)
+def test_who_froze_the_file_system_is_named(diagnose, command, is_named):
+    job = line(870, f"CRON[7]: (root) CMD (/usr/local/bin/snap; {command})")
+    finding = diagnose([job, TIMED_OUT], **recorded("process pid=5 role=own program=dd wait=frozen-mount object=/srv"))
+    assert "/srv, which was frozen" in finding.title
+    assert finding.title.endswith("after cron ran snap") == finding.remedy[0].startswith("Have snap thaw") == is_named
+
+
+@pytest.mark.parametrize(("unsent", "step"), [(8482, "why 10.0.0.9:514 does not read"), (0, "why socat no longer")])
+def test_the_reader_of_a_pipe_is_named_and_a_server_by_its_program(diagnose, unsent, step):
+    waits = recorded(
+        "process pid=5 role=own program=curl wait=queue object=127.0.0.1:80 blocker=6",
+        "process pid=6 role=blocker of=5 program=web.conf wait=fifo object=/run/log -- web: master -c /etc/web.conf",
+    )
+    files = {
+        "node01/sysstats.txt": ["# ha-report: sysstats", "$ ps axwwf", "  44  1 root TS - 0 Ss do_select 0.0 0.0 46 Mon Nov 23 00:01:13 2026 00:00:00 /usr/bin/socat -u PIPE:/run/log TCP:10.0.0.9:514"],
+        "node01/sockets.txt": [f'tcp   ESTAB  0  {unsent}  10.0.0.1:555 10.0.0.9:514  users:(("socat",pid=44,fd=6))'],
+    }  # fmt: skip
+    finding = diagnose([TIMED_OUT], **waits, **files)
+    assert finding.title.endswith("; web waited for the other end of /run/log (socat)")
+    assert step in finding.remedy[0]
+
+
+@pytest.mark.parametrize(("result", "is_shown"), [(failed(900), False), (TIMED_OUT, True)], ids=["error", "timeout"])
+def test_a_job_that_names_nothing_of_the_service_matters_only_to_a_timeout(diagnose, result, is_shown):
+    job = line(880, "CRON[7]: (root) CMD (/usr/local/bin/reindex)")
+    assert any("reindex" in text for text in screen(diagnose([job, result]))) == is_shown
+
+
+@pytest.mark.parametrize(("second", "is_shown"), [(300, False), (880, True)])
+def test_a_change_that_the_service_has_lived_with_is_not_shown(diagnose, second, is_shown):
+    changed = at(second) // 1_000_000
+    paths = [
+        "# ha-report: paths",
+        f"-rw-r--r--\tuid=0(root)\tgid=0(root)\t{changed}\t{changed}\t9\t-\t/etc/shop/shop.conf",
+    ]
+    finding = diagnose([failed(900)], **{"node01/paths.txt": paths})
+    assert any("shop.conf" in text for text in screen(finding)) == is_shown
+
+
+@pytest.mark.parametrize(
+    ("rows", "warns"),
+    [
+        ([(1700, "Server paused at: 82")], True),
+        ([(1700, "disk alarm set. Publishers will be blocked until this alarm clears")], True),
+        ([(1700, "Server paused at: 82"), (1710, "Resuming and resyncing the provider")], False),
+        ([(1700, "server paused for 120 ms")], False),
+        ([(1795, "Server paused at: 82")], False),
+    ],
+    ids=["paused", "blocks writes", "resumed", "a past pause", "only just"],
+)
+def test_a_running_service_that_has_paused_is_a_warning_with_the_job_that_began_then(tmp_path, rows, warns):
+    files = cluster("shop") | {
+        "node01/service_logs.txt": own_log("/var/log/shop/out.log", rows),
+        "node01/syslog": [
+            line(0, "pacemakerd[1]:  notice: Starting Pacemaker 2.1.5"),
+            line(1700.5, "systemd[1]: Starting dump.service - Nightly dump..."),
+        ],
+        "node02/syslog": [line(0, "pacemakerd[1]:  notice: Starting Pacemaker 2.1.5", "node02")],
+    }
+    with logs(tmp_path, files) as data:
+        paused = [finding for finding in findings_of(data) if finding.rule == "service-paused"]
+    assert [(finding.severity, "dump.service started" in finding.cause) for finding in paused] == [
+        ("warning", True)
+    ] * warns
+
+
+def test_a_log_without_cluster_messages_was_still_read(tmp_path):
+    files = cluster("shop") | {
+        "one/syslog": started(0),
+        "two/syslog": [line(9, "CRON[7]: (root) CMD (true)", "node02")],
+    }
+    with logs(tmp_path, files) as data:
+        titles = [finding.title for finding in findings_of(data) if finding.rule == "log-gap"]
+    assert titles == ["The logs have no cluster messages from node02"]
