@@ -26,7 +26,6 @@ class PlannedStep(NamedTuple):
     kind: str = "fix"  # or "protect", "restore", "verify"
     node: str | None = None  # where commands run unless they or the sentence name another
     resource: str | None = None
-    is_workaround: bool = False  # it brings the service back at once, whatever the cause
     restores_only_nodes: bool = False  # of the kind "restore": no service depends on it
 
 
@@ -44,12 +43,17 @@ def steps_in(lines: Iterable[str], node: str | None = None, resource: str | None
 
 
 def planned_steps(finding: Finding) -> list[PlannedStep]:
-    """Return the steps of a finding.  A workaround comes first; no other step moves, as it may rely on those before it."""
+    """Return the steps of a finding.
+
+    Saving data comes first, and then a workaround.  No other step moves, as it may rely on those before it.
+    """
     # The node of a fencing finding may be the target, so commands cannot be assumed to run there.
     node = None if finding.claim.topic == Topic.FENCING else finding.node
     remedy = steps_in(finding.remedy, node, finding.resource)
+    steps = [step._replace(kind="protect") for step in remedy if step.sentence in finding.protect]
+    remedy = [step for step in remedy if step.sentence not in finding.protect]
     workarounds = [step for step in remedy if _appears_in(step, finding.workaround)]
-    steps = [step._replace(kind="restore", is_workaround=True) for step in workarounds]
+    steps += [step._replace(kind="restore") for step in workarounds]
     for step in remedy:
         if not workarounds and _appears_in(step, finding.restore):
             steps.append(step._replace(kind="restore", restores_only_nodes=finding.restores_only_nodes))

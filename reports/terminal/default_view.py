@@ -78,7 +78,7 @@ def _selections(report: Report, plan: Sequence[RemedyStep]) -> Iterator[_Selecti
     if report.answer.events:
         aspects -= {Aspect.IMPACT}
     if report.headline.is_healthy:  # its steps only end what somebody has set on purpose
-        yield _Selection(aspects, step_count=0)
+        yield _Selection(aspects, step_count=sum(step.kind == "protect" for step in plan))
         return
     yield _Selection(aspects, len(plan))
     remedy_count = sum(step.kind != "verify" for step in plan)

@@ -5,10 +5,11 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.content.answer.headline import finding_on_fault, headline_of, sequels_of
 from ha_report.content.answer.healthy_headline import has_logs, no_failure_headline
-from ha_report.content.answer.plan import plan_of, restores_service
+from ha_report.content.answer.plan import AccountSteps, plan_of, restores_service
 from ha_report.content.answer.remaining_risks import remaining_risk_lines
 from ha_report.content.answer.state_lines import state_lines_of
 from ha_report.content.answer.subject import Choice, Subject
+from ha_report.copies.replicated import replicated_resources
 from ha_report.history.last_state import resource_location
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.build_account import account_of
@@ -47,17 +48,30 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         other_incidents=_other_incidents_sentence(data, findings, subject.incident),
         gaps=tuple(_gaps(findings, answer)),
     )
-    own = _findings_with_steps(answer, subject)
-    if subject.incident is None:
-        planned = events.planned_events(data) if answer.headline.severity != "error" else ()
-        return answer._replace(events=planned, plan=plan_of(own, answer.other_troubles, (), ()))
-    account = account_of(data, subject.incident, subject.findings, course_of(data, subject.incident))
-    undoing = steps_from_account.undoing_steps(data, account, own)
-    return answer._replace(
-        events=events.events_of(account, answer.state_lines, answer.findings),
-        notes=tuple(events.notes_on_recovery(subject.incident, account.course)),
-        plan=plan_of(own, answer.other_troubles, undoing, steps_from_account.fence_race_steps(data, account)),
-    )
+    own, extra, has_lost_writes = _findings_with_steps(answer, subject), AccountSteps(), False
+    if replicated_resources(data):
+        from ha_report.content.answer import data_at_risk  # noqa: PLC0415 - only with replication
+
+        warnings = data_at_risk.warnings_for(data, subject.incident)
+        answer = answer._replace(data_warnings=tuple(warning.text for warning in warnings))
+        extra, has_lost_writes = (
+            AccountSteps(data_at_risk.saving_steps(data)),
+            data_at_risk.tells_of_lost_writes(warnings),
+        )
+    if subject.incident:
+        account = account_of(data, subject.incident, subject.findings, course_of(data, subject.incident))
+        course = account.course._replace(replication=()) if has_lost_writes else account.course
+        answer = answer._replace(
+            events=events.events_of(account, answer.state_lines, answer.findings),
+            notes=tuple(events.notes_on_recovery(subject.incident, course)),
+        )
+        extra = extra._replace(
+            undoing=steps_from_account.undoing_steps(data, account, own),
+            preventing=steps_from_account.fence_race_steps(data, account),
+        )
+    elif answer.headline.severity != "error":
+        answer = answer._replace(events=events.planned_events(data))
+    return answer._replace(plan=plan_of(own, answer.other_troubles, extra))
 
 
 def _state_lines(

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
+from typing import NamedTuple
 
 from ha_report.results.finding import Finding, Topic
 from reports.findings.planned_steps import PlannedStep, planned_steps
@@ -9,20 +10,25 @@ from reports.findings.planned_steps import PlannedStep, planned_steps
 _MAX_FINDINGS_TO_FIX = 6  # an incident can have hundreds; all of them have their say in restoring the service
 
 
-def plan_of(
-    own: Sequence[Finding], others: Sequence[Finding], undoing: Sequence[PlannedStep], preventing: Sequence[PlannedStep]
-) -> tuple[PlannedStep, ...]:
-    """Return each step once.  `own` are the incident's findings, the fault first; `others` only restore their services.
+class AccountSteps(NamedTuple):
+    """The steps that belong to no finding."""
 
-    `undoing` reverses the change that set the incident off, and `preventing` guards against a repeat.
-    """
+    saving: Sequence[PlannedStep] = ()  # the copies of data that the others could overwrite
+    undoing: Sequence[PlannedStep] = ()  # the change that set the incident off
+    preventing: Sequence[PlannedStep] = ()  # a repeat
+
+
+def plan_of(own: Sequence[Finding], others: Sequence[Finding], extra: AccountSteps) -> tuple[PlannedStep, ...]:
+    """Return each step once.  `own` are the incident's findings, the fault first; `others` only restore their services."""
+    saving, undoing, preventing = extra
     remedies = [_Remedy(finding) for finding in own]
     further = [_Remedy(finding) for finding in others]
     ways_back = [*_way_back(remedies, undoing), *chain.from_iterable(_way_back([each], ()) for each in further)]
     fixes = chain.from_iterable(each.of_kind("fix") for each in remedies[:_MAX_FINDINGS_TO_FIX])
-    checks = chain.from_iterable(each.of_kind("verify") for each in sorted(remedies, key=lambda each: not each.restoring))
-    protecting = chain.from_iterable(each.of_kind("protect") for each in (*remedies, *further))
-    steps = _each_once([*protecting, *ways_back, *undoing, *fixes, *preventing])
+    checks = chain.from_iterable(
+        each.of_kind("verify") for each in sorted(remedies, key=lambda each: not each.restoring)
+    )
+    steps = _each_once([*saving, *ways_back, *undoing, *fixes, *preventing])
     return (*steps, *list(checks)[:1]) if steps else ()
 
 
