@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
+from ha_report.audit.agent_decisions import AgentDecision, decision_of_agent
 from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.audit.simulated_cluster import Baseline, Instance, instances_of
 from ha_report.audit.untested_needs import untested_takeovers
@@ -36,6 +37,7 @@ class SimulationResult(NamedTuple):
         FailoverObstacle
     ]  # those of `failed_starts`, and of the starts that would fail on other nodes
     other_obstacles: dict[str, list[FailoverObstacle]]  # by service: what else is wrong on a node where its start fails
+    decisions: dict[str, AgentDecision]  # by service
 
 
 def simulate(
@@ -45,11 +47,14 @@ def simulate(
     failed: dict[str, list[FailoverObstacle]] = {}
     start_obstacles: list[FailoverObstacle] = []
     other_obstacles: dict[str, list[FailoverObstacle]] = {}
+    decisions: dict[str, AgentDecision] = {}
     for _ in range(_MAX_ROUNDS):
         after = decide(root)
         running = {top.id: instances_of(after, top) for top in after.cluster.resources if baseline.running.get(top.id)}
-        previous_count = len(start_obstacles)
+        previous_count = len(start_obstacles) + len(decisions)
         for service, instances in running.items():
+            if service not in decisions and (decision := decision_of_agent(data, baseline.running[service], instances)):
+                decisions[service], root = decision, decision.applied_to(root)
             for instance in _newly_started(baseline.running[service], instances):
                 obstacle = _first_certain_obstacle(obstacles_to_start(data, instance, instance.node))
                 if obstacle is not None and obstacle not in start_obstacles:
@@ -59,9 +64,9 @@ def simulate(
                     )
                     root = _with_failed_starts(root, after.cluster, data, instance, start_obstacles)
                     break
-        if len(start_obstacles) == previous_count:
+        if len(start_obstacles) + len(decisions) == previous_count:
             break
-    return SimulationResult(after, running, failed, start_obstacles, other_obstacles)
+    return SimulationResult(after, running, failed, start_obstacles, other_obstacles, decisions)
 
 
 def _other_obstacles(
@@ -136,7 +141,8 @@ def impact_on_service(
     if was_promoted and not promoted:
         return ServiceImpact(service, ServiceOutcome.UNPROMOTED, _hosts(after), start=start)
     if set(_hosts(promoted)) - set(_hosts(was_promoted)):
-        return ServiceImpact(service, ServiceOutcome.PROMOTED, _hosts(promoted), start=start)
+        is_open = service in result.decisions and len(result.decisions[service].instances) > 1
+        return ServiceImpact(service, ServiceOutcome.PROMOTED, _hosts(promoted), start=start, is_tie=is_open)
     if before[0].resource.outermost.kind >= ResourceKind.CLONE and set(_hosts(before)) & set(_hosts(after)):
         return ServiceImpact(service, ServiceOutcome.CONTINUES, _hosts(after), start=start)
     return ServiceImpact(

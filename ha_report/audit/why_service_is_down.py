@@ -82,11 +82,19 @@ class ScenarioExplainer:
             starts = self._result.start_obstacles
             yield from (cause for cause in starts if cause.resource == reason.resource and reason.node in (None, cause.node))  # fmt: skip
             return
+        if reason.kind == "no-promotion-score" and (refusal := self._refusal_by_agent(reason.resource)):
+            yield refusal
+            return
         cause = _as_obstacle(self._data, self._file, reason)
         if reason.kind == "location":
             yield self._reclassify_attribute_ban(cause, reason)
         else:
             yield cause
+
+    def _refusal_by_agent(self, resource: str | None) -> FailoverObstacle | None:
+        refusals = (decision.refusal for decision in self._result.decisions.values())
+        names = primitives_in(self._data, resource) if resource else []
+        return next((refusal for refusal in refusals if refusal and refusal.resource in names), None)
 
     def _reclassify_attribute_ban(self, cause: FailoverObstacle, reason: Reason) -> FailoverObstacle:
         """Reclassify a ban whose rule tests a node attribute, since it may reflect a state rather than an intention."""

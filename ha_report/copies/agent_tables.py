@@ -21,6 +21,7 @@ class AgentTable(NamedTuple):
 
     attribute: str = ""  # of each node
     values: States = _NONE
+    when_unset: CopyState = CopyState.UNKNOWN  # of a running replica, if its primary has the attribute
     properties: States = _NONE  # of the cluster, by name; their value is a node
     position: str = ""  # an attribute that grows with each write; it is compared only while no copy serves
     messages: States = _NONE  # the agent's warnings and errors
@@ -73,6 +74,14 @@ REDIS = AgentTable(
         "sync: (?:Finished with success|Master accepted a Partial Resynchronization)": IN_SYNC,
     },
 )
+# promote() in ag-helper of mssql-server-ha.  Its scores tell only the mode of a replica, not whether it is in sync.
+MSSQL = AgentTable(
+    messages={
+        r"sequence number .{1,60} but max sequence number is \S+": STALE,
+        "DBs are unsynchronized or not joined to the AG": STALE,
+    },
+    refuses_stale=True,
+)
 # check_slave() of heartbeat/mysql and heartbeat/mariadb, whose monitors pass all the same.
 _MYSQL_MESSAGES = {"replication has failed|Slave (?:IO|SQL) threads currently not running": STALE}
 
@@ -95,10 +104,12 @@ TABLES = {
     "mysql": _MYSQL._replace(attribute="readable", values={"1": IN_SYNC, "0": STALE}, messages=_MYSQL_MESSAGES),
     "mariadb": _MYSQL._replace(messages=_MYSQL_MESSAGES),
     "redis": REDIS,
+    "ag": MSSQL,
     # db2_monitor() of heartbeat/db2.
     "db2": AgentTable(
         attribute="master-{}",
         values={"10000": PRIMARY, "8000": IN_SYNC},
+        when_unset=STALE,
         messages={
             r"(?i)standby/(?:local|remote)_?catchup\b(?=\S* can never be promoted)": CATCHING_UP,
             r"(?i)standby/\S+(?= can never be promoted)": STALE,

@@ -23,6 +23,7 @@ from ha_report.cluster.nodes.drbd_status import (
 )
 from ha_report.copies.agent_tables import DRBD, state_of_value
 from ha_report.copies.model import CopyState
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import (
     cluster_nodes,
     current_away_periods,
@@ -31,6 +32,7 @@ from ha_report.history.last_state import (
 )
 
 DETACHED = ("Diskless", "Failed", "Detaching")
+_PEER_DISK_CHANGE = lazy_compile(r"pdsk\( (\w+) -> (\w+)")
 
 
 class DrbdCopy(NamedTuple):
@@ -72,6 +74,33 @@ def cluster_resource_of(data: ClusterData, device: str) -> ConfiguredResource | 
 def _resources_by_drbd_name(data: ClusterData) -> dict[str | None, ConfiguredResource]:
     resources = (row for row in configured_resources(data) if agent_type(row.agent) == "drbd")
     return {row.parameters.get("drbd_resource"): row for row in resources}
+
+
+def is_device_of(data: ClusterData, device: str, resource: str) -> bool:
+    """Say whether a resource of the cluster runs a device."""
+    owner = cluster_resource_of(data, device)
+    return owner is not None and owner.id == resource
+
+
+@per_cluster
+def diskless_nodes(data: ClusterData, resource: str) -> frozenset[str]:
+    """Return the nodes that may have no disk by design, such as a tiebreaker.
+
+    The kernel logs them as Diskless, too.  So these are the ones for which no line or status shows that they have a disk.
+    """
+    without_disk, with_disk = set(), set()
+    for event in events_of(data, "drbd-peer-disk"):
+        change = _PEER_DISK_CHANGE.search(event.text)
+        if change and event.node and is_device_of(data, str(event.reason), resource):
+            states = set(change.groups()) - {"DUnknown"}
+            (without_disk if states <= {"Diskless"} else with_disk).add(event.node)
+    for _, row in drbd_connections(data):
+        if row.peer and row.peer_disk is None and is_connected(row) and is_device_of(data, row.device, resource):
+            without_disk.add(row.peer)
+    with_disk.update(
+        disk.node for disk in reported_disks(data) if disk.node and is_device_of(data, disk.device, resource)
+    )
+    return frozenset(without_disk - with_disk)
 
 
 def is_numbered(device: str) -> bool:

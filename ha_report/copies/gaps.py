@@ -7,6 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.time_tolerances import ONE_GATHERING, REPLICA_CONNECTS, REPLICA_RETRIES, ROUNDING, SETTLED
 from ha_report.copies.agent_tables import HANA
+from ha_report.copies.drbd_health import diskless_nodes
 from ha_report.copies.model import BROKEN, Copy, CopyState, ReplicationGap
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.runs import running_nodes, runs_during
@@ -129,7 +130,7 @@ def _spares(data: ClusterData, resource: str, span: tuple[int, int], besides: Se
     begin_us, until_us = span[0], max(span[0], span[1] - REPLICA_RETRIES)
     has_workers = replicated_resources(data)[resource] is HANA  # those of a scale-out site hold no copy of their own
     spares = []
-    for node in sorted(running_nodes(data, resource, begin_us).difference(besides)):
+    for node in sorted(running_nodes(data, resource, begin_us).difference(besides, diskless_nodes(data, resource))):
         states = copy_at(data, resource, node, begin_us), *states_between(data, resource, node, begin_us, until_us)
         if all(copy.state is CopyState.IN_SYNC or not (copy.readings or has_workers) for copy in states):
             spares.append(node)

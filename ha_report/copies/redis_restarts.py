@@ -1,6 +1,6 @@
 """What a Redis server logged about its data when it stopped and started.
 
-Sources: finishShutdown() and loadDataFromDisk() in src/server.c of Redis 7.0; rdbLoadRioWithLoadingCtx() in src/rdb.c.
+Sources: src/server.c of Redis, and the log of Redis 7.0.
 """
 
 import re

@@ -7,11 +7,11 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import Source
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, REPLICA_CONNECTS, SETTLED
 from ha_report.copies.agent_tables import DRBD, GALERA, REDIS
 from ha_report.copies.attributes import AttributeValue, attribute_history
 from ha_report.copies.directories import erasure_of
-from ha_report.copies.model import BROKEN, CopyState
+from ha_report.copies.model import BROKEN, Copy, CopyState
 from ha_report.copies.redis_restarts import last_restart
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.runs import running_nodes, runs_during
@@ -93,7 +93,7 @@ def _setback_at(data: ClusterData, resource: str, promotion: Fact, latest: Mappi
 def _stale_promotion(data: ClusterData, resource: str, promotion: Fact, former: Fact) -> Setback | None:
     node, time_us, served_us = str(promotion.node), order_of(promotion), _served_until(former)
     judged_us = former.span[1] if replicated_resources(data)[resource].is_judged_by_primary else served_us
-    copy = copy_at(data, resource, node, judged_us)
+    copy = _last_described(data, resource, node, judged_us)
     later = states_between(data, resource, node, judged_us, time_us)
     if any(each.state is CopyState.IN_SYNC for each in later):
         return None
@@ -106,6 +106,15 @@ def _stale_promotion(data: ClusterData, resource: str, promotion: Fact, former: 
     holders = {str(former.node), *_followers(data, resource, judged_us)} - {node}
     sources += promotion.sources[:1]
     return Setback(SetbackKind.PROMOTION, resource, node, time_us, since_us, tuple(sorted(holders)), sources)
+
+
+def _last_described(data: ClusterData, resource: str, node: str, time_us: int) -> Copy:
+    """Return a copy at a time.  A complaint counts until the replica would have repeated it."""
+    copy = copy_at(data, resource, node, time_us)
+    has_fallen_silent = not copy.readings and time_us - copy.time_us < REPLICA_CONNECTS
+    if has_fallen_silent and replicated_resources(data)[resource].service_messages:
+        return copy_at(data, resource, node, copy.time_us - 1)
+    return copy
 
 
 def _run_that_ended_early(data: ClusterData, resource: str, promotion: Fact, former: Fact) -> Fact | None:

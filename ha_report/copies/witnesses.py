@@ -7,12 +7,12 @@ from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.cluster.config.lookups import parameters_of, properties_of, property_source, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, events_of, time_or_end
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.core import UNPROMOTED, Source
+from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source
 from ha_report.cluster.time_tolerances import COMPLAINT_REPEATS, ONE_GATHERING
 from ha_report.copies.agent_tables import DRBD, HANA, AgentTable, States, state_of_value
 from ha_report.copies.attributes import attribute_history
 from ha_report.copies.directories import erasure_of
-from ha_report.copies.drbd_health import cluster_resource_of, reported_disks
+from ha_report.copies.drbd_health import diskless_nodes, is_device_of, reported_disks
 from ha_report.copies.model import CopyState, Reading
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_during
@@ -40,6 +40,8 @@ def readings_of(data: ClusterData, resource: str) -> Iterator[Reading]:
         yield from _drbd_readings(data, resource)
     if table.attribute:
         yield from _attribute_readings(data, resource, table)
+    if table.when_unset is not CopyState.UNKNOWN:
+        yield from _unset_readings(data, resource, table)
     for name, state in table.properties.items():
         if node := properties_of(data).get(name):
             yield Reading(END_OF_TIME, node, name, state, name, property_source(data, name))
@@ -61,6 +63,16 @@ def _attribute_readings(data: ClusterData, resource: str, table: AgentTable) -> 
             text = value.text if value.text[:1].isalpha() else f"{name}={value.text}"
             state = state_of_value(table, value.text)
             yield Reading(value.time_us, node, name, state, text, value.source, value.is_change)
+
+
+def _unset_readings(data: ClusterData, resource: str, table: AgentTable) -> Iterator[Reading]:
+    """Yield the running replicas without the attribute.  A status shows attributes only if it was asked to."""
+    name, instances = table.attribute.format(resource), states_of(data, resource)
+    with_value = {node for node, values in data.attributes.items() if name in values}
+    if any(row.role in PROMOTED and row.node in with_value for row in instances):
+        for row in instances:
+            if row.node and row.role in UNPROMOTED and not row.failed and row.node not in with_value:
+                yield Reading(END_OF_TIME, row.node, name, table.when_unset, f"{name} unset")
 
 
 def _position_readings(data: ClusterData, resource: str, table: AgentTable) -> Iterator[Reading]:
@@ -144,13 +156,15 @@ def _runs(readings: Sequence[Reading]) -> list[list[Reading]]:
 
 def _drbd_readings(data: ClusterData, resource: str) -> Iterator[Reading]:
     """Yield the disks in the last statuses, and before those what the Primary logged about its peers."""
-    disks = [disk for disk in reported_disks(data) if _is_device_of(data, disk.device, resource)]
+    disks = [disk for disk in reported_disks(data) if is_device_of(data, disk.device, resource)]
     for disk in disks:
         if disk.node:
             text = "out-of-sync > 0" if disk.state is CopyState.DIVERGED else disk.disk
             yield Reading(END_OF_TIME, disk.node, disk.source.file, disk.state, text, disk.source)
     for event in events_of(data, "drbd-peer-disk"):
-        if not (event.node and event.time_us and _is_device_of(data, str(event.reason), resource)):
+        if not (event.node and event.time_us and is_device_of(data, str(event.reason), resource)):
+            continue
+        if event.node in diskless_nodes(data, resource):
             continue
         state, promotions = CopyState.UNKNOWN, facts_during(data, (event.time_us, event.time_us), FactKind.PROMOTED)
         if any((fact.resource, fact.node) == (resource, event.writer) for fact in promotions):
@@ -163,8 +177,3 @@ def _drbd_readings(data: ClusterData, resource: str) -> Iterator[Reading]:
         yield Reading(event.time_us, event.node, LOG, state, event.value_text, source, is_change=True)
         if disks:
             yield Reading(END_OF_TIME, event.node, LOG, CopyState.UNKNOWN)
-
-
-def _is_device_of(data: ClusterData, device: str, resource: str) -> bool:
-    owner = cluster_resource_of(data, device)
-    return owner is not None and owner.id == resource

@@ -89,6 +89,11 @@ def with_failure(root: Element, failure: SimulatedFailure) -> Element:
     )
 
 
+def with_attribute(root: Element, node: Node, name: str, value: str) -> Element:
+    """Return the CIB after a transient attribute of a node was set."""
+    return _map_node_state(root, node, lambda state: _with_attributes(state, {name: value}))
+
+
 def _with_results(state: Element, name: str, results: list[tuple[str, int, int]]) -> Element:
     def add(parent: Element) -> Element:
         old = next((entry for entry in parent.children if entry.attrib.get("id") == name), None)

@@ -193,6 +193,8 @@ def outcome_text(impact: ServiceImpact) -> str:
             return Phrase("will be tried on {nodes} or an equal node", nodes=nodes)
         return Phrase("will be tried on {nodes}", nodes=nodes)
     if impact.ending is ServiceOutcome.PROMOTED:
+        if impact.is_tie:
+            return Phrase("is to be promoted on the replica with the newest data")
         return Phrase("is to be promoted on {nodes}", nodes=nodes)
     if impact.ending is ServiceOutcome.PARTLY_DOWN:
         return Phrase("runs on {nodes} without {resources}", nodes=nodes, resources=abbreviated_list(impact.stopped))

@@ -1,7 +1,8 @@
 """Defines `Command`, a shell command in a remedy, with its tool, its effect and the node on which it must run.
 
 A template has names in braces, like the texts of symptoms: "{device}", or "{device|{devices}}" for the first that is
-known.  The values come from logs, so they are quoted for the shell.  For that reason a name must not be inside quotes.
+known; "{option|}" is a word that may be missing.
+The values come from logs, so they are quoted for the shell.  For that reason a name must not be inside quotes.
 Sources: uc_node() and modprobe_drbd() in user/v9 of drbd-utils; ngx_init_cycle() of nginx; multipath/main.c of
 multipath-tools; exec/main.c of corosync; libzfs_init() of OpenZFS; RTSRoot of rtslib; libvirtd(8), on socket activation;
 iscsid.startup in iscsid.conf.  bundle-files.md has what the collector knows of the others.
@@ -31,6 +32,7 @@ _RESUMES = lazy_compile(
     r"|(?:crm configure property|pcs property set) (?:maintenance-mode|stop-all-resources)=false"
 )
 _PLACEHOLDER = lazy_compile(r"\{(\w+)(?:\|([^{}]*))?\}")
+_OPTIONAL_WORD = lazy_compile(r" \{(\w+)\|\}(?= |$)")
 _VALUE_MARKER = lazy_compile("\0(\\d+)\0")
 _UNKNOWN = "\0?\0"
 # Parameters with several disks, which external/sbd separates by semicolons, and fence agents by commas or spaces.
@@ -150,6 +152,7 @@ def fill_template(template: str, names: Mapping[str, str]) -> str | None:
         values.append(names[match[1]])
         return f"\0{len(values) - 1}\0"
 
+    template = _OPTIONAL_WORD.sub(lambda match: match[0] if match[1] in names else "", template)
     while _PLACEHOLDER.search(template):
         template = _PLACEHOLDER.sub(substitute, template)
     if _UNKNOWN in template:

@@ -6,7 +6,6 @@ Sources: PostgreSQL's documentation on failover (26.3) and pg_rewind; `pgsql_not
 `pgsql_promote()` in heartbeat/pgsql of resource-agents.
 """
 
-import posixpath
 from collections.abc import Iterator
 from shlex import quote
 from typing import NamedTuple
@@ -23,6 +22,7 @@ from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.model import BROKEN, CopyState
 from ha_report.copies.states import copies_at, only_current_copy
 from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases, storage
 from ha_report.diagnosis.advice.nodes import node_command, watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
@@ -32,6 +32,10 @@ from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
 _POSTGRESQL = ("pgsql", "pgsqlms")
+_RECOVER_POSTGRESQL = Command(
+    "runuser -u {system_user|postgres} -- {postgres|postgres} --single -D {pgdata|PGDATA} postgres </dev/null",
+    "destroys",
+)
 
 
 class ManualRepair(NamedTuple):
@@ -132,8 +136,7 @@ def recover_crashed_primary(data: ClusterData, resource: str, node: str) -> Iter
     if node in location.running or not is_known or {*primaries, last_promoted_node(data, resource)} - {node, None}:
         yield from rebuild_replica(data, resource, node)
         return
-    configured = parameters_of(data, resource) or {}
-    pgdata = configured.get("pgdata") or "PGDATA"
+    configured = client_values(data, resource)
     condition = Phrase("Do this only if no other node has been promoted since the crash.")
     yield from _steps_to_stop_everywhere(data, resource, condition)
     yield Phrase(
@@ -141,7 +144,7 @@ def recover_crashed_primary(data: ClusterData, resource: str, node: str) -> Iter
     )
     yield databases.POSTGRESQL_PROCESSES.fill_or_none(configured) or databases.POSTGRESQL_PROCESSES
     yield Phrase.joined([condition, Phrase("On {node}, start it only to run recovery. It exits when done:", node=node)])
-    yield Command(f"runuser -u postgres -- postgres --single -D {quote(pgdata)} postgres </dev/null", "destroys", node)
+    yield _RECOVER_POSTGRESQL.fill(**configured).on(node)
     yield Phrase("Clean up, and let the cluster run {resource} again:", resource=resource)
     yield cleanup(data, resource, node)
     yield from start(data, clone_of(data, resource))
@@ -271,16 +274,9 @@ def _remove_lock(data: ClusterData, resource: str, node: str, lock: str | None =
 
 
 def _postgresql_settings(data: ClusterData, resource: str) -> dict[str, str]:
-    configured = parameters_of(data, resource) or {}
-    if configured.get("datadir"):  # pgsqlms then has only the configuration in pgdata
-        configured = {**configured, "pgdata": configured["datadir"]}
-    if directory := configured.get("bindir") or posixpath.dirname(configured.get("pgctl", "")):
-        configured = {**configured, "controldata": f"{directory}/pg_controldata"}  # it is rarely on the PATH
-    return {
-        name: configured[name]
-        for name in ("controldata", "master_ip", "pgdata", "pgdba", "system_user", "repuser", "pgport")
-        if configured.get(name)
-    }
+    """Return the values for commands on the data itself.  With datadir, pgsqlms has only the configuration in pgdata."""
+    values = client_values(data, resource)
+    return values | {"pgdata": values["datadir"]} if "datadir" in values else values
 
 
 def steps_for_data(data: ClusterData, failure: Failure) -> Iterator[str]:

@@ -9,6 +9,7 @@ from ha_report.copies.model import CopyState, ReplicationGap
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copy_at
 from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases, sap, storage
 from ha_report.diagnosis.advice.nodes import delete_attribute, watch_attributes
 from ha_report.diagnosis.advice.resources import cleanup, set_parameter
@@ -20,7 +21,7 @@ from ha_report.wording.copy_sentences import witness_words
 def show_replication(data: ClusterData, gap: ReplicationGap) -> Command:
     """Return the command with which the service itself says whether a replica follows."""
     table, replica = replicated_resources(data)[gap.resource], gap.copy.node
-    parameters = dict(parameters_of(data, gap.resource) or {})
+    parameters = client_values(data, gap.resource)
     parameters["sid"] = parameters.get("SID", "").lower()
     commands = {
         "SAPHana": sap.HANA_REPLICATION.on(gap.primary),
@@ -30,6 +31,7 @@ def show_replication(data: ClusterData, gap: ReplicationGap) -> Command:
         "mysql": databases.MYSQL_REPLICATION.on(replica),
         "mariadb": databases.MYSQL_REPLICATION.on(replica),
         "redis": databases.REDIS_REPLICATION.on(replica),
+        "ag": databases.MSSQL_REPLICAS.on(gap.primary),
         "db2": databases.DB2_HADR.on(replica),
     }
     command = next(command for agent, command in commands.items() if TABLES[agent] is table)
@@ -60,7 +62,7 @@ def choose_etcd_seed(data: ClusterData, resource: str, holders: str) -> Iterator
 def alter_postgresql_role(data: ClusterData, resource: str, account: str, option: str) -> Iterator[Command]:
     """Yield the command that changes a role on the primary, from where the change is replicated."""
     name = account.replace('"', '""')
-    values = {**(parameters_of(data, resource) or {}), "statement": f'ALTER ROLE "{name}" {option}'}
+    values = {**client_values(data, resource), "statement": f'ALTER ROLE "{name}" {option}'}
     for node in promoted_nodes(data, resource):
         yield databases.CHANGE_POSTGRESQL.fill(**values).on(node)
 
@@ -89,7 +91,8 @@ def alter_galera_account(data: ClusterData, resource: str, account: str, file: s
         step = Phrase.joined([Phrase("Replace SECRET with the password that the agent uses, in double quotes."), step])
     yield step
     name = account.replace("`", "``")
-    yield databases.CHANGE_MYSQL.fill(statement=f"ALTER USER `{name}`@localhost {option}").on(Phrase("a promoted node"))
+    values = {**client_values(data, resource), "statement": f"ALTER USER `{name}`@localhost {option}"}
+    yield databases.CHANGE_MYSQL.fill(**values).on(Phrase("a promoted node"))
     if borrows_root:
         yield Phrase("Let the agent use {account} again:", account=account)
         if has_parameter:

@@ -9,12 +9,13 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import linked_resources, name_and_parent_names
-from ha_report.cluster.config.lookups import configured_resources, parameters_of
+from ha_report.cluster.config.lookups import configured_resources
 from ha_report.copies.agent_tables import REDIS
 from ha_report.copies.directories import data_directory
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.setbacks import endangered_copies
 from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import node_command
 from ha_report.files.safe_regex import lazy_compile
@@ -61,7 +62,7 @@ def _steps_to_save(data: ClusterData, resource: str, node: str) -> Iterator[str]
         yield Phrase(
             "Have {resource} on {node} write its data to disk, with its password, if any, in REDISCLI_AUTH:", **words
         )
-        yield databases.REDIS_SAVE.fill(**parameters_of(data, resource) or {}).on(node)
+        yield databases.REDIS_SAVE.fill(**client_values(data, resource)).on(node)
     reason = Phrase("{resource} on {node} may have changes that the primary lacks.", **words)
     if directory := data_directory(data, resource, node):
         yield Phrase.joined([reason, Phrase("On {node}, save a copy of its data directory:", node=node)])

@@ -11,6 +11,7 @@ from ha_report.cluster.nodes.path_users import describe_processes, path_users
 from ha_report.cluster.time_tolerances import TROUBLE_ONSET
 from ha_report.copies.agent_tables import TABLES
 from ha_report.diagnosis.advice.command_type import concrete_values, fill_template
+from ha_report.diagnosis.advice.database_clients import with_client_values
 from ha_report.diagnosis.advice.real_paths import real_paths
 from ha_report.diagnosis.causes.symptom_match import (
     FoundSymptom,
@@ -57,7 +58,7 @@ def placeholder_values(
 def _resource_values(data: ClusterData, trouble: Trouble, nodes: str | None) -> dict[str, str]:
     """Return placeholder values for a resource: its parameters, what failed, and a fence device's agent and plug."""
     configured = parameters_at(data, trouble.resource, trouble.time_us) if trouble.resource else None
-    parameters = {} if configured is None else {**_DEFAULTS, **configured}
+    parameters = {} if configured is None else with_client_values(trouble.agent_type, {**_DEFAULTS, **configured})
     names = {name: value for name, value in parameters.items() if value and not re.search(r"[{}\0]", value)}
     if trouble.has_agent_of("stonith") and trouble.agent != UNKNOWN_FENCE_AGENT:
         plug = names.get("plug") or names.get("port") or names.get("pcmk_host_list", "").split(" ")[0]

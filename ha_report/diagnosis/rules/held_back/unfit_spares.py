@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import properties_of
 from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.copies.states import copies_at
+from ha_report.copies.takeover import competes_after_loss
 from ha_report.diagnosis.advice import watch_attributes
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.from_cause import decided_finding
@@ -49,7 +50,7 @@ def unpromotable_replica_findings(data: ClusterData) -> Iterator[Finding]:
             reason
             for answer in replicas
             for reason in answer.reasons
-            if reason.kind == "no-promotion-score" and reason.value
+            if reason.kind == "no-promotion-score" and reason.value and not competes_after_loss(data, name, answer.node)
         ]
         if replicas and len(scores) == len(replicas) and not _is_out_of_sync(data, name):
             finding = _finding(data, Phrase("No replica of {resource} can take over", resource=name), scores, [name])

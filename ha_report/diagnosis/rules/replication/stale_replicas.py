@@ -1,4 +1,4 @@
-"""Replicas that run and pass their monitor, but do not follow their primary."""
+"""Replicas that run and pass their monitor, but do not follow their primary, and those that were promoted so."""
 
 from collections.abc import Iterator
 
@@ -18,3 +18,12 @@ def replica_out_of_sync(data: ClusterData) -> Iterator[Finding]:
         from ha_report.diagnosis.findings.stalled_operations import stalled_promotions  # noqa: PLC0415 - likewise
 
         yield from stalled_promotions(data)
+
+
+@rule("primary-has-older-data")
+def primary_has_older_data(data: ClusterData) -> Iterator[Finding]:
+    """Say that a primary went on from older data, and which node may still have the writes that it lacks."""
+    if replicated_resources(data):
+        from ha_report.diagnosis.findings.newer_copies import newer_copy_findings  # noqa: PLC0415 - only with replication
+
+        yield from newer_copy_findings(data)
