@@ -30,13 +30,21 @@ _NUMBERS = {
 }
 _KINDS = {number: kind for kind, numbers in _NUMBERS.get(os.uname().machine, {}).items() for number in numbers.split()}
 _KINDS_BY_CHANNEL = {"poll": "poll", "select": "poll", "nanosleep": "sleep"}
+# Before Linux 5.16, kernels without frame pointers often show no wait channel.  The name of the call then stands in for it.
+_NAMES = {
+    "x86_64": {73: "flock", 72: "fcntl", 202: "futex", 65: "semtimedop", 220: "semtimedop", 56: "clone", 58: "vfork"},
+    "aarch64": {32: "flock", 25: "fcntl", 98: "futex", 192: "semtimedop", 193: "semtimedop", 220: "clone"},
+    "ppc64le": {143: "flock", 55: "fcntl", 221: "futex", 120: "clone", 189: "vfork"},
+    "s390x": {143: "flock", 55: "fcntl", 238: "futex", 120: "clone", 190: "vfork"},
+}.get(os.uname().machine, {}) | {435: "clone"}
+_WAITING_LOCK_COMMANDS = ("0x7", "0x26")  # F_SETLKW and F_OFD_SETLKW
 
 
 class Call(NamedTuple):
     """Where a thread sleeps."""
 
     kind: str  # a key of the table, or empty
-    channel: str  # the kernel's function
+    channel: str  # the kernel's function, or else the name of the call
     descriptor: int | None
 
 
@@ -45,4 +53,12 @@ def call_of(thread: int) -> Call:
     channel = read(f"/proc/{thread}/wchan").partition(".")[0].removeprefix("0")
     number, *arguments = read(f"/proc/{thread}/syscall").split() or [""]
     kind = _KINDS.get(number) or next((kind for word, kind in _KINDS_BY_CHANNEL.items() if word in channel), "")
-    return Call(kind, channel, int(arguments[0], 16) if kind == "descriptor" else None)
+    descriptor = int(arguments[0], 16) if kind == "descriptor" else None
+    return Call(kind, channel or _name_of(number, arguments), descriptor)
+
+
+def _name_of(number: str, arguments: list[str]) -> str:
+    name = _NAMES.get(int(number), "") if number.isdigit() else ""
+    if name == "fcntl":
+        return "setlk" if arguments[1] in _WAITING_LOCK_COMMANDS else ""
+    return name

@@ -55,7 +55,9 @@ class UnitJobs:
             self._asked_s = now_s
             lines = map(str.split, _systemctl("list-jobs", "--no-legend", "--full"))
             self._all = [Job(*words) for words in lines if len(words) == len(Job._fields)]
-            jobs = (job for job in self._all if job.unit in drop_ins or (job.action, job.state) == ("stop", "running"))
+            # Up to 3.0.0, Pacemaker appends ".service" to the agent's name even if that has a suffix.
+            units = {*drop_ins, *(name.removesuffix(".service") for name in drop_ins)}
+            jobs = (job for job in self._all if job.unit in units or (job.action, job.state) == ("stop", "running"))
             self._managed = [job for job in jobs if job.unit not in _CLUSTER_UNITS]
         return self._managed
 

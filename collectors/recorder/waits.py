@@ -85,7 +85,7 @@ class WaitFinder:
     def _ordinary_wait(self, pid: int, call: Call, file: str) -> Wait | None:
         if call.kind == "sleep":
             return _sleep(pid)
-        if re.search(r"pipe|fifo|wait_for_partner", call.channel):
+        if file.startswith("pipe:") or re.search(r"pipe|fifo|wait_for_partner", call.channel):
             return _pipe_wait(pid, file)
         if file.startswith("/dev/"):
             return Wait({"wait": "device", "object": file})

@@ -19,6 +19,7 @@ SUDOERS = Path("/etc/sudoers.d/ha-report")  # as in node.sh
 HERE = Path(__file__).parent
 NODE_LIMIT_S = 60
 REFUSED = 69  # the exit status of node.sh when its last line says what the node lacks
+PRESSURE_FILE = "/proc/pressure/cpu"  # missing or unreadable unless the kernel keeps these figures
 ADD_ALERT = f"""cibadmin --modify --allow-create -o configuration \
 -X '<alerts><alert id="ha-report" path="{HOME}/alert" description="ha-report watch"/></alerts>'"""
 REMOVE_ALERT = (
@@ -53,6 +54,13 @@ def switch_on(
 def start_recorders(access: ssh.Access, nodes: Iterable[str], program: str) -> Mapping[str, str]:
     """Install and start the recorder's service on all nodes; return the errors by node."""
     return _run_on_nodes(access, nodes, _program("install_recorder", {"program": program, "unit_text": UNIT_TEXT}))
+
+
+def nodes_without_pressure(access: ssh.Access, nodes: Iterable[str]) -> list[str]:
+    """Return the nodes whose kernel keeps no pressure stall information."""
+    answer = "no pressure"
+    program = f"cat {PRESSURE_FILE} >/dev/null 2>&1 || {{ echo {answer} >&2; exit {REFUSED}; }}\n"
+    return [node for node, problem in _run_on_nodes(access, nodes, program).items() if problem == answer]
 
 
 def switch_off(access: ssh.Access, nodes: Iterable[str]) -> Mapping[str, str]:

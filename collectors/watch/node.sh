@@ -65,12 +65,20 @@ processor_quota() {
     gzip -cdf "$@" 2>/dev/null | grep -q '^CONFIG_RT_GROUP_SCHED=y' || echo CPUQuota=20%
 }
 
+# Prints the unit's ExecStart for the program $1.  SELinux does not let systemd execute a file in a home directory, where
+# pipx installs, but a service that begins with a program of the system is unconfined.  env would take a path with "=" for
+# a variable.
+start_setting() {
+    case $1 in *=*) starter='' ;; *) starter='/usr/bin/env ' ;; esac
+    printf 'ExecStart=%s"%s" watch record\n' "$starter" "$(printf %s "$1" | sed 's/%/%%/g')"
+}
+
 install_recorder() {
     umask 022
     [ -x "$program" ] || program=$(command -v ha-report) || fail 'ha-report is not installed'
     "$program" watch record --help </dev/null >/dev/null 2>&1 || fail "$program has no recorder: it is too old"
     [ -d /run/systemd/system ] || fail "there is no systemd; have your init system run this as root: $program watch record"
-    printf '%s\nExecStart="%s" watch record\n' "$unit_text" "$(printf %s "$program" | sed 's/%/%%/g')" >"$unit_file" || exit
+    printf '%s\n%s\n' "$unit_text" "$(start_setting "$program")" >"$unit_file" || exit
     processor_quota /sys/fs/cgroup /proc/config.gz "/boot/config-$(uname -r)" >>"$unit_file"
     # The name of MemoryMax before systemd 231; later versions warn of it.
     [ "$(systemctl --version | sed -n '1s/^systemd \([0-9]*\).*/\1/p')" -ge 231 ] || echo MemoryLimit=64M >>"$unit_file"

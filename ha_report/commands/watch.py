@@ -102,6 +102,12 @@ def _start_recorders(access: Access, members: tuple[str, ...]) -> None:
     problems = installation.start_recorders(access, members, _ha_report_path())
     if recording := [node for node in members if node not in problems]:
         click.echo(f"The recorder is running on {', '.join(recording)}.")
+    if without_pressure := installation.nodes_without_pressure(access, recording):
+        click.echo(
+            f"The kernel keeps no pressure figures on {', '.join(without_pressure)}. Reports will still say what an"
+            " operation waited for, but can miss that a node was starved of I/O, or of memory unless it swapped.\n"
+            "To switch them on, add psi=1 to the kernel's command line, and reboot one node at a time."
+        )
     for node, problem in problems.items():
         click.echo(f"ha-report: {node}: the recorder is not running: {problem}", err=True)
     if problems:

@@ -9,7 +9,7 @@ import time
 
 import pytest
 
-from collectors.recorder import cgroups
+from collectors.recorder import cgroups, system_calls, unit_jobs
 from collectors.recorder.look import process_lines
 from collectors.recorder.measures import measures_between, read_counters
 from collectors.recorder.mounts import MountEntry, infer_mount
@@ -161,3 +161,38 @@ def test_measures_are_rates_and_a_disk_that_completes_nothing_is_the_worst(tmp_p
         "span": 2, "io_pressure": 25, "cpu_busy": 25, "iowait": 15, "steal": 10, "swap_in": 4, "swap_out": 0,
         "disk_wait": 2000, "disk": "sdb", "link_errors": 3, "link": "eth1",
     }  # fmt: skip
+
+
+@pytest.fixture
+def _no_wait_channels(monkeypatch):
+    """As on a kernel before 5.16 without frame pointers."""
+    read = system_calls.read
+    monkeypatch.setattr(system_calls, "read", lambda path: "0" if path.endswith("/wchan") else read(path))
+
+
+@pytest.mark.usefixtures("_no_wait_channels")
+@pytest.mark.parametrize("function", ["flock", "lockf"])
+def test_a_lock_is_found_without_a_wait_channel(start, tmp_path, function):
+    code = (
+        f"import fcntl, time; file = open('books', 'w'); fcntl.{function}(file, fcntl.LOCK_EX); print(); time.sleep(99)"
+    )
+    holder = start(sys.executable, "-Suc", code)
+    holder.stdout.readline()
+    line = waiting(start(sys.executable, "-Suc", code), "lock")
+    assert (line.word("object"), line.number("blocker")) == (f"{tmp_path}/books", holder.pid)
+
+
+@pytest.mark.usefixtures("_no_wait_channels")
+def test_a_pipe_is_found_without_a_wait_channel(start):
+    assert waiting(start("sh", "-c", "sleep 99 | cat"), "pipe").word("blocker")
+
+
+def test_the_job_of_a_unit_is_followed_whether_or_not_the_agent_has_its_suffix(tmp_path, monkeypatch):
+    for folder in ("plain.service.d", "web.service.service.d", "data.mount.service.d", "spool.mount.d"):
+        (tmp_path / folder).mkdir()
+    managed = ["plain.service", "web.service", "data.mount", "spool.mount"]
+    monkeypatch.setattr(unit_jobs, "RUNTIME_UNITS", tmp_path)
+    monkeypatch.setattr(
+        unit_jobs, "_systemctl", lambda *_: [f"7 {unit} start running" for unit in (*managed, "x.mount")]
+    )
+    assert [job.unit for job in unit_jobs.UnitJobs().current()] == managed

@@ -1,10 +1,12 @@
 """`ha-report watch list`, and the gathering where it is not switched on."""
 
+import subprocess
 from datetime import datetime, timezone
 
 import pytest
 from click.testing import CliRunner
 
+from collectors.collect import this_node
 from collectors.watch import installation
 from ha_report.commands.watch import watch
 from ha_report.files.bundle_format import Manifest
@@ -61,3 +63,30 @@ def test_a_failed_installation_says_what_remains_and_repeats_the_options(monkeyp
     assert f"then run: ha-report watch on {options}\n" in result.stderr
     assert "/etc/sudoers.d/ha-report remain on red." in result.stderr
     assert "ha-report watch off -X '-p 2222'\n" in result.stderr
+
+
+@pytest.mark.parametrize("has_pressure", [True, False])
+def test_recording_without_pressure_figures_is_said_to_miss_things(monkeypatch, tmp_path, has_pressure):
+    monkeypatch.setattr("ha_report.commands.watch._members", lambda _access: (this_node(),))
+    monkeypatch.setattr(installation, "switch_on", lambda *_, **__: {})
+    monkeypatch.setattr(installation, "start_recorders", lambda *_: {})
+    monkeypatch.setattr(installation, "PRESSURE_FILE", tmp_path / "cpu")
+    if has_pressure:
+        (tmp_path / "cpu").write_text("some avg10=0.00 avg60=0.00 avg300=0.00 total=0\n")
+    result = CliRunner().invoke(watch, "on --record")
+    assert result.exit_code == 0
+    assert (f"no pressure figures on {this_node()}" in result.stdout, "psi=1" in result.stdout) == (
+        not has_pressure,
+    ) * 2
+
+
+@pytest.mark.parametrize(
+    ("program", "setting"),
+    [
+        ("/root/.local/bin/ha-report", 'ExecStart=/usr/bin/env "/root/.local/bin/ha-report" watch record'),
+        ("/opt/a=1%/ha-report", 'ExecStart="/opt/a=1%%/ha-report" watch record'),
+    ],
+)
+def test_the_recorder_is_started_by_a_program_that_selinux_lets_systemd_execute(program, setting):
+    command = ["sh", "-c", '. "$0"; start_setting "$1"', installation.HERE / "node.sh", program]
+    assert subprocess.run(command, capture_output=True, text=True, check=True).stdout == f"{setting}\n"
