@@ -114,9 +114,7 @@ changed_data() {
 commands_of_units() {
     local started_unit started_shown
     [ -d /run/systemd/system ] || return 0
-    journalctl -q --no-pager -r -o cat --since "@$from" --until "@$((to + 1))" _PID=1 | head -n 2000 |
-        matching '^Starting [A-Za-z0-9][^ ]*\.service[ .]' | cut -d ' ' -f 2 | sort -u | head -n 60 | while read -r started_unit; do
-        started_unit=${started_unit%...}  # so ends the line of a unit without a description
+    started_services | while read -r started_unit; do
         case $started_unit in systemd-* | user@* | user-runtime-dir@* | modprobe@*) continue ;; esac
         started_shown=$(unit_properties "$started_unit" Type ExecStart | tr '\n' ' ')
         case $started_shown in *Type=oneshot*) printf '%s %s\n' "$started_unit" "$started_shown" ;; esac

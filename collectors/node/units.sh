@@ -40,8 +40,30 @@ units() {
     units_needed=$(printf '%s\n' "$units_shown" | required_units " $(echo "$units_used" | tr '\n' ' ')$units_own ")
     # shellcheck disable=SC2086  # a list of names
     [ -z "$units_needed" ] || { systemctl --no-pager -p Id,LoadState,ActiveState show -- $units_needed; echo; }
+    descriptions_of_started " $(echo "$units_used" | tr '\n' ' ')$units_own "
     printf '%s\n' "$units_shown" | unit_texts
     return $units_rc
+}
+
+# Prints the services that systemd began to start in the window.  The text of its message has only their description on
+# RHEL and SLES, so they are taken from its fields (systemd.journal-fields(7), and catalog/systemd.catalog for the ID).
+started_services() {
+    have journalctl || return 0
+    journalctl -q --no-pager -r -o export --since "@$from" --until "@$((to + 1))" _PID=1 \
+        MESSAGE_ID=7d4958e842da4a758f6c1cdc7b36dcc5 | head -n 20000 |
+        matching '^UNIT=[A-Za-z0-9][A-Za-z0-9@:._-]*\.service$' | cut -d = -f 2 | sort -u | head -n 60
+}
+
+# Prints the descriptions of the started services, other than those in the list $1.  That of a transient one is its command line.
+descriptions_of_started() {
+    local described_known described_unit
+    described_known=$1
+    set --
+    for described_unit in $(started_services); do
+        case $described_known in *" $described_unit "*) continue ;; esac
+        case $described_unit in run-*) ;; *) set -- "$@" "$described_unit" ;; esac
+    done
+    [ $# = 0 ] || { systemctl --no-pager -p Id,Description show -- "$@" </dev/null; echo; }
 }
 
 # Prints the services and mounts that the properties on standard input require, other than those in the list $1.

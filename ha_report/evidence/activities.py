@@ -183,7 +183,7 @@ def _activity_started_by(message: LogMessage) -> Activity | None:
     """Return the activity that begins with a message."""
     program, (_, words), time_us = message.program or "", message.line_texts[0], message.second_us
     texts = [(words, message.source)]
-    if (job := unit_job_in(message)) and job.verb != "Reloading" and job.unit.endswith(".service"):
+    if (job := unit_job_in(message)) and job.verb != "Reloading" and job.is_service:
         clause = unit_job_clause(job)
         return Activity(job.unit, clause, time_us, texts, is_stop=job.verb == "Stopping", is_job=job.verb == "Starting")
     if cron_job := cron_job_in(message):

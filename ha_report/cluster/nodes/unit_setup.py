@@ -34,6 +34,13 @@ _PROGRAMS_WITH_TARGET = ("cp", "install", "ln", "mv", "rsync", "tee")
 _JOB_MESSAGE = lazy_compile(
     r"(?P<verb>Start(?:ing|ed)|Stopp(?:ing|ed)|Finished|Failed to start|Dependency failed for) (?P<description>.{1,200}?)\.{1,3}"
 )
+_CLUSTER_CONTROLLED = "Cluster Controlled "  # and the agent: the description in Pacemaker's drop-in
+_USER_MANAGER = lazy_compile(r"User Manager for UID (\d+)")
+_UNITS_OF_CLUSTER = {
+    "Pacemaker High Availability Cluster Manager": "pacemaker.service",
+    "Corosync Cluster Engine": "corosync.service",
+    "Shared-storage based fencing daemon": "sbd.service",
+}
 _PROPERTY_BY_SETTING = {"EnvironmentFile": "EnvironmentFiles", "LimitNOFILE": "LimitNOFILESoft"}
 
 
@@ -147,10 +154,20 @@ def _lines_by_file(data: ClusterData, node: str) -> dict[str, list[UnitSetting]]
 def with_unit_name(data: ClusterData, node: str, message: str) -> str:
     """Add the unit's name to systemd's message about a job: older versions log only the description."""
     job = _JOB_MESSAGE.fullmatch(message)
-    units = _units_by_description(data, node).get(job["description"], ()) if job else ()
-    if job is None or len(units) != 1:
+    if job is None or (unit := unit_described_as(data, node, job["description"])) is None:
         return message
-    return f"{job['verb']} {min(units)} - {message[job.start('description') :]}"
+    return f"{job['verb']} {unit} - {message[job.start('description') :]}"
+
+
+def unit_described_as(data: ClusterData, node: str, description: str) -> str | None:
+    """Return the only unit of a node that has a description, by its settings or because the description is well known."""
+    if units := _units_by_description(data, node).get(description):
+        return min(units) if len(units) == 1 else None
+    if description.startswith(_CLUSTER_CONTROLLED):
+        return unit_name(f"systemd:{description.removeprefix(_CLUSTER_CONTROLLED)}")
+    if user := _USER_MANAGER.fullmatch(description):
+        return f"user@{user[1]}.service"
+    return _UNITS_OF_CLUSTER.get(description)
 
 
 @per_cluster

@@ -17,7 +17,11 @@ _QUOTED = r""""[^"]*"|'[^']*'|`[^`]*`|\$\([^()]*\)"""  # and substituted command
 _QUOTED_OR_SEPARATOR = lazy_compile(rf"{_QUOTED}|(&&|\|\||;)")
 _WORD = lazy_compile(rf"(?:{_QUOTED}|\S)+")
 _GUARDS = frozenset({"[", "[[", "test", "if", "cd", "-v", "export", "."})  # only prepare the job; "-v" is "command -v"
-_JOB_LINE = lazy_compile(r"(?i:crond?)\[|systemd\[1\]: (?:[A-Za-z ]{0,16} )?[\w@.:-]+\.service")
+_BEGINNING_VERBS = ("Starting", "Started", "Stopping", "Reloading")
+_ENDING_VERBS = ("Started", "Finished")
+_DESCRIBED_JOB = r": (?:Starting|Started|Stopping|Reloading|Finished) (?!Session )"
+_JOB_LINE = lazy_compile(rf"(?i:crond?)\[|systemd\[1\](?:: (?:[A-Za-z ]{{0,16}} )?[\w@.:-]+\.service|{_DESCRIBED_JOB})")
+_JOB_VERB = lazy_compile(_DESCRIBED_JOB)
 _UNIT_JOB = lazy_compile(r"(?P<verb>Starting|Started|Stopping|Reloading) (?P<unit>[\w@.:-]+\.(?:service|mount))\b")
 _UNIT_END = lazy_compile(
     r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |\.$|: Deactivated|: Succeeded|: Failed with)"
@@ -51,7 +55,12 @@ class UnitJob(NamedTuple):
     """What systemd did with a unit."""
 
     verb: str  # "Starting", "Started", "Stopping" or "Reloading"
-    unit: str
+    unit: str  # its name; if that is not known, its description in quotes
+
+    @property
+    def is_service(self) -> bool:
+        """Whether the unit is a service."""
+        return not self.unit.endswith(".mount")
 
 
 class JobRun(NamedTuple):
@@ -69,7 +78,7 @@ def may_report_run(line: str) -> bool:
 
 def may_report_job(line: str) -> bool:
     """Say quickly whether a line can be about a cron job or a unit."""
-    return " CMD (" in line or (" systemd" in line and (".service" in line or "Starting " in line))
+    return " CMD (" in line or (" systemd" in line and (".service" in line or _JOB_VERB.search(line) is not None))
 
 
 def cron_job_in(message: LogMessage) -> CronJob | None:
@@ -86,12 +95,17 @@ def finished_command_in(message: LogMessage) -> str | None:
 
 def unit_job_in(message: LogMessage) -> UnitJob | None:
     """Return the start, stop or reload of a unit that a message reports."""
+    if message.unit:
+        verb = message.text.partition(" ")[0]
+        return UnitJob(verb, message.unit) if verb in _BEGINNING_VERBS else None
     job = _UNIT_JOB.match(message.text, 0, MAX_QUOTE_LENGTH) if message.program == "systemd" else None
     return UnitJob(job["verb"], job["unit"]) if job else None
 
 
 def finished_unit_in(message: LogMessage) -> str | None:
     """Return the service whose start or run has ended, by a message."""
+    if message.unit:
+        return message.unit if message.text.startswith(_ENDING_VERBS) else None
     end = _UNIT_END.match(message.text, 0, MAX_QUOTE_LENGTH) if message.program == "systemd" else None
     return end["unit"] if end else None
 

@@ -59,6 +59,7 @@ class LogMessage(NamedTuple):
     twins: tuple[Source, ...] = ()  # where other logs have the same message
     origin: str | None = None  # the path of a service's own log, or the unit whose status shows the message
     has_own_time: bool = True  # False: its line has none, and `time_us` only places it among the other messages
+    unit: str | None = None  # of a job that systemd names only by its description; see unit_names.py
 
     @property
     def source(self) -> Source:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable
+from functools import partial
 from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
@@ -15,12 +16,14 @@ from ha_report.logs.reader.log_text import LineFilter
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.sessions import is_session_line
+from ha_report.logs.reader.unit_names import with_units
 from ha_report.times import SECOND, end_of_moment
 from ha_report.troubles.model import TimeRange
 
 MAX_LINES_READ = 50_000  # of a period, from its end
 MAX_MESSAGES = 600  # that are parsed of these
 _MAX_SYSTEM_LINES = 3000  # of each system log, for one of the many questions that the rules ask
+_JOBS_END_WITHIN = 3600 * SECOND
 _SYSTEM_LOG_FORMATS = ("syslog", "journal")
 _SYSTEM_LOG_NAMES = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.log")
 
@@ -38,7 +41,8 @@ def node_messages(
     latest = log_reader(data).messages(
         window, files=_logs_of(data, node), wanted=wanted, own_logs=own_logs, backwards=True, most_lines=MAX_LINES_READ
     )
-    return [message for message in islice(latest, MAX_MESSAGES) if _is_of_node(data, message, node)][::-1]
+    messages = [message for message in islice(latest, MAX_MESSAGES) if _is_of_node(data, message, node)][::-1]
+    return with_units(data, node, messages, partial(_systemd_messages, data, node, period)) if node else messages
 
 
 def service_messages(
@@ -73,6 +77,27 @@ def system_messages(
     """Return the messages of a period in a node's system logs, in order; of a busy log, those at one end of it."""
     if node is None:
         return []
+    messages = _read_system_logs(data, node, period, wanted, from_end=from_end)
+    return with_units(data, node, messages, partial(_systemd_messages, data, node, period))
+
+
+@per_cluster
+def _systemd_messages(data: ClusterData, node: str, period: TimeRange) -> list[LogMessage]:
+    """Return what systemd logged in a period, and after it, where the jobs of the period end."""
+
+    def is_from_systemd(line: str) -> bool:
+        return " systemd[1]: " in line or " systemd: " in line
+
+    after = TimeRange(period.end_us // SECOND * SECOND + SECOND, period.end_us + _JOBS_END_WITHIN)
+    return [
+        *_read_system_logs(data, node, period, is_from_systemd, from_end=True),
+        *_read_system_logs(data, node, after, is_from_systemd, from_end=False),
+    ]
+
+
+def _read_system_logs(
+    data: ClusterData, node: str, period: TimeRange, wanted: LineFilter, *, from_end: bool
+) -> list[LogMessage]:
     files = _system_logs_of(data, node)
     found = log_reader(data).messages(
         whole_seconds(period), files=files, wanted=wanted, backwards=from_end, most_lines=_MAX_SYSTEM_LINES * len(files)

@@ -4,7 +4,6 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence
-from ha_report.cluster.nodes.unit_setup import with_unit_name
 from ha_report.logs.reader.input_logs import job_lists
 from ha_report.logs.reader.jobs import cron_job_in, may_report_job, starting_name_in, unit_job_in
 from ha_report.logs.reader.merged_logs import LogReader, nodes_of
@@ -47,7 +46,7 @@ def _is_of_timer(data: ClusterData, message: LogMessage) -> bool:
         return True
     if message.node is None:
         return False
-    job = unit_job_in(message._replace(text=with_unit_name(data, message.node, message.text)))
+    job = unit_job_in(message)
     return job is not None and job.unit in _units_of_timers(data, message.node)
 
 

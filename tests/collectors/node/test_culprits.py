@@ -48,20 +48,28 @@ def test_changes_in_a_data_folder_are_listed_without_names(node):
     assert node.sh(f"echo {node.root}/data | changed_data").startswith(f"{second}\t/data\n")
 
 
-@pytest.mark.parametrize("description", [" - Tidy", ""])
-def test_the_jobs_of_the_window_are_described_after_a_failure(node, description):
+def test_the_jobs_of_the_window_are_described_after_a_failure(node):
     node.configure(status=FAILED, datadir=node.root / "data")
     node.write("data/a", "x")
     script = node.write("tidy", f"#!/bin/sh\ngzip {node.root}/data/*\n")
     (node.root / "run/systemd/system").mkdir(parents=True, exist_ok=True)
     fakes = f"""
         df() {{ :; }}; held_locks() {{ :; }}
-        journalctl() {{ echo 'Starting tidy.service{description}...'; }}
+        journalctl() {{ echo 'MESSAGE=Starting Tidy...'; echo UNIT=tidy.service; }}
         systemctl() {{ echo Type=oneshot; echo 'ExecStart={{ path={script} ; argv[]={script} }}'; }}
     """
     said = node.sh(f"{fakes}\nculprits")
     assert "==> job tidy.service\n/data/ /tidy" in said
     assert " gzip\n" in said
+
+
+def test_the_descriptions_of_started_services_are_gathered_unless_they_are_command_lines(node):
+    said = node.sh("""
+        journalctl() { printf 'UNIT=%s\\n' tidy.service run-u7.service web.service data.mount; }
+        systemctl() { echo "$*"; }
+        descriptions_of_started ' web.service '
+    """)
+    assert said.split() == "--no-pager -p Id,Description show -- tidy.service".split()
 
 
 def test_a_process_with_many_locks_is_listed_once_and_its_list_is_marked_as_cut(node):
