@@ -40,7 +40,12 @@ def hidden_banned_resources(data: ClusterData) -> list[str]:
         return []
     shown = {base_name(name) for state in data.resources for name in (state.id, state.parent) if name}
     names = dict.fromkeys(name for row in constraints(data, "location") for name in row.resources if name not in shown)
-    return [name for name in names if all(any(bans_on(data, name, node.name)) for node in data.nodes)]
+    return [name for name in names if is_banned_everywhere(data, name)]
+
+
+def is_banned_everywhere(data: ClusterData, name: str) -> bool:
+    """Say whether location constraints ban a resource from every node."""
+    return all(any(bans_on(data, name, node.name)) for node in data.nodes)
 
 
 def reasons_without_cib(data: ClusterData, name: str) -> list[Reason]:

@@ -45,7 +45,7 @@ from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.status_lines import unclean_nodes
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.for_all_nodes import root_clauses
-from ha_report.placement.reasons.without_cib import hidden_banned_resources
+from ha_report.placement.reasons.without_cib import hidden_banned_resources, is_banned_everywhere
 from ha_report.results.finding import Claim, Finding
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
@@ -209,9 +209,9 @@ def _is_colocated_with_stopped(data: ClusterData, names: set[str], failed: set[s
     )
     primaries = [edge.needed for edge in colocations if edge.dependent in names]
     required = {*primaries, *(inner for name in primaries for inner in primitives_in(data, name))}
-    return any(is_down_now(data, name) for name in required & failed) or not required.isdisjoint(
-        hidden_banned_resources(data)
-    )
+    has_failed = any(is_down_now(data, name) for name in required & failed)
+    is_banned = any(is_down_now(data, name) and is_banned_everywhere(data, name) for name in required)
+    return has_failed or is_banned or not required.isdisjoint(hidden_banned_resources(data))
 
 
 def _promotion_ban_sentence(bans: list[Constraint]) -> str:
@@ -278,14 +278,21 @@ def _shared_name(instance: ResourceState) -> str:
 
 
 def _is_colocated_with_promoted(data: ClusterData, name: str, clone: str) -> bool:
-    """Say whether a colocation constraint binds a resource to the promoted instance of the clone."""
+    """Say whether a resource runs with the promoted instance of the clone, and waits for it.
+
+    If the instance is colocated with the resource instead, the resource waits only if an order says so.  The direction
+    within a set is not known here.
+    """
     names = name_and_parent_names(data, name)
-    role_pairs = (
-        {edge.dependent, edge.needed}
-        for edge in constraint_edges(data)
-        if edge.kind == "colocation" and edge.is_role_specific
-    )
-    return any(clone in pair and pair & names for pair in role_pairs)
+    edges = constraint_edges(data)
+    follows = any(edge.needed == clone and edge.dependent in names and edge.kind != "anti-colocation" for edge in edges)
+    for edge in edges:
+        pair = {edge.dependent, edge.needed}
+        is_in_set = edge.constraint is not None and bool(edge.constraint.resources[2:])
+        binds_both = edge.kind == "colocation" and edge.is_role_specific and clone in pair and bool(pair & names)
+        if binds_both and (follows or is_in_set):
+            return True
+    return False
 
 
 def _missing_ticket_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
