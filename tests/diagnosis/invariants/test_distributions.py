@@ -1,0 +1,109 @@
+"""A bundle from the labs gives the same conclusions, or less exact ones, as RHEL and SLES would have written it.
+
+tests/data/known_distribution_differences.txt lists and explains the exceptions.
+"""
+
+import re
+from datetime import timedelta
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from ha_report.knowledge.confidence import rank_of
+from tests.diagnosis.invariants.distributions import DISTRIBUTIONS, reworded, rewrite
+from tests.diagnosis.invariants.other_zones import in_zone
+from tests.diagnosis.invariants.quotations import misquotations
+from tests.diagnosis.invariants.redaction import LAB_BUNDLES
+from tests.incidents.agreement import SLACK_S, disagreement, is_vague, listing_of
+from tests.support.all_cases import Diagnosed, case_parameter
+from tests.support.cluster_data import data_of, set_date, unpack_archives
+from tests.support.known_failures import listed_in
+from tests.support.parts import checksum, sample_of
+
+KNOWN = listed_in("known_distribution_differences.txt")
+# The abbreviation of the first is ambiguous, and its offset is no whole hour.
+ZONES = ZoneInfo("Asia/Kolkata"), ZoneInfo("America/Los_Angeles")
+JOB = re.compile(r'(?:after|while) (?:\S+\.service|"[^"]+") (?:started|was running)')
+
+
+def parameters():
+    """Yield each bundle in each distribution, east and west in turn.  CI takes one distribution of each sampled bundle."""
+    sample = sample_of(LAB_BUNDLES)
+    for name in LAB_BUNDLES:
+        turn = checksum(name[::-1])  # independent of the sample
+        for number, distribution in enumerate(DISTRIBUTIONS):
+            is_sampled = name in sample and turn % len(DISTRIBUTIONS) == number
+            zone = ZONES[(turn + number) % len(ZONES)]
+            row = case_parameter(name, distribution, zone, marks=[] if is_sampled else [pytest.mark.sweeps])
+            yield row._replace(id=f"{name}-{distribution}")
+
+
+def subject(finding):
+    return finding.resource, finding.node
+
+
+def is_same(before, after):
+    is_at_same_time = not (before.time and after.time) or abs(before.time - after.time) <= timedelta(seconds=SLACK_S)
+    kinds = [(each.rule, each.symptom, each.severity, subject(each)) for each in (before, after)]
+    return kinds[0] == kinds[1] and is_at_same_time and rank_of(after.confidence) >= rank_of(before.confidence)
+
+
+def is_less_exact(before, after):
+    is_less_sure = after.claim.is_cause_unknown or rank_of(after.confidence) > rank_of(before.confidence)
+    return subject(before) == subject(after) and before.severity == after.severity and is_less_sure
+
+
+def stands_for(before, after):
+    return is_same(before, after) or is_less_exact(before, after)
+
+
+def changed_findings(original, rewritten):
+    """Yield the errors that are lost, and the errors and warnings that are new or more certain."""
+    for before in original:
+        kept = [after for after in rewritten if stands_for(before, after)]
+        if before.severity == "error" and not kept:
+            yield f"lost: {before.title}"
+        elif kept and JOB.search(before.title) and not any(JOB.search(after.title) for after in kept):
+            yield f"lost its job: {before.title}"
+    for after in rewritten:
+        if after.severity != "notice" and not any(stands_for(before, after) for before in original):
+            yield f"new: {after.title}"
+    if original and rewritten and original[0].severity == "error" and not stands_for(original[0], rewritten[0]):
+        yield f"leads now: {rewritten[0].title}"
+
+
+def differences(case, rewritten):
+    yield from changed_findings(case.findings, rewritten.findings)
+    yield from misquotations(rewritten)
+    whole, form = listing_of(case.data), listing_of(rewritten.data)
+    if reason := disagreement(whole, form):
+        yield reason
+    elif is_vague(whole, form):
+        yield "it loses the incidents, or their upper bound"
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("case", "distribution", "zone"), [*parameters()], indirect=["case"])
+def test_another_distribution_gives_the_same_conclusions(case, distribution, zone):
+    with case.copy() as folder:
+        unpack_archives(folder)
+        for bundle in filter(lambda path: path.is_dir(), folder.glob("*/*")):
+            rewrite(bundle, DISTRIBUTIONS[distribution], zone)
+        set_date(folder)
+        with data_of(folder) as data:
+            found = list(differences(case, Diagnosed(folder, data)))
+    if f"{case.name} {distribution}" in KNOWN:
+        assert found, "it holds now; take it off known_distribution_differences.txt"
+        pytest.xfail("a known difference")
+    assert not found, "\n".join(found)
+
+
+def test_each_known_difference_names_a_distribution():
+    assert {line.split()[1] for line in KNOWN} <= DISTRIBUTIONS.keys()
+
+
+def test_a_line_gets_the_wording_and_the_zone_of_another_system():
+    line = "2026-12-29T22:41:46+0000 red systemd[1]: Finished tidy.service - Tidy up at Tue Dec 29 22:41:46 UTC 2026.\n"
+    assert reworded(in_zone("journal.log", line, ZONES[0]), DISTRIBUTIONS["rhel8"]) == (
+        "2026-12-30T04:11:46+0530 red systemd[1]: Started Tidy up at Wed Dec 30 04:11:46 IST 2026.\n"
+    )
