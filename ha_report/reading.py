@@ -43,6 +43,7 @@ _SKIP_MESSAGES = {
     "binary": "the file is binary, and not an archive that ha-report can open",
 }
 _NOTHING_READABLE = "nothing in it that ha-report can read"
+_ONLY_SYSTEM = "it describes a machine, and is of use only together with the files of its cluster"
 _NO_CLUSTER_MESSAGES = "a log without any message of a cluster"
 # People remove these before they pass a bundle on: they describe the site and the hardware, and the logs have the kernel's lines.
 _OPTIONAL_FILES = ("/dmesg.txt", "/resolv.conf")
@@ -118,9 +119,8 @@ def read_cluster_data(
         problems += _unread_messages(
             readings.inputs, source_names={source.display_name for source in opened if not source.inside}
         )
-        unrecognised = [
-            f"{name}: {_NOTHING_READABLE}" for name in _unrecognised_sources(opened, is_only_folder, readings.inputs)
-        ]
+        reasons = dict(_sources_without_cluster(opened, is_only_folder, readings.inputs))
+        unrecognised = [f"{name}: {reason}" for name, reason in reasons.items() if reason != _ONLY_SYSTEM]
         unrecognised += [
             f"{name}: {_NO_CLUSTER_MESSAGES}"
             for name in sorted(readings.foreign & {source.display_name for source in opened})
@@ -132,6 +132,7 @@ def read_cluster_data(
         data = build([source_display_name(source) for source in sources], readings, window)
         if problems or not has_error(data):
             refused = (line for source in opened for line in refusal_messages(source.display_name, source.refused))
+            unrecognised += [f"{name}: {reason}" for name, reason in reasons.items() if reason == _ONLY_SYSTEM]
             raise NothingToRead(
                 _nothing_to_read_message(sources, [*dict.fromkeys((*problems, *unrecognised, *refused))])
             )
@@ -309,10 +310,10 @@ def _unread_messages(inputs: list[InputFile], source_names: set[str]) -> Iterato
             yield f"{entry.path}: {_SKIP_MESSAGES.get(entry.skipped, entry.skipped)}"
 
 
-def _unrecognised_sources(
+def _sources_without_cluster(
     opened: Sequence[OpenedSource], is_only_folder: bool, inputs: Sequence[InputFile]
-) -> Iterator[str]:
-    """Yield the sources that contain only unrecognised files and have no other reported problem."""
+) -> Iterator[tuple[str, str]]:
+    """Yield the sources that say nothing about a cluster and have no other reported problem, each with what it has."""
     for source in opened:
         label = _name_prefix(source, is_only_folder)
         entries = [entry for entry in inputs if label in ("", entry.path) or entry.path.startswith(f"{label}/")]
@@ -320,7 +321,8 @@ def _unrecognised_sources(
             any(entry.skipped and entry.path == source.display_name for entry in entries) or source.problems
         )
         if entries and not (source.inside or has_reported_problem or any(map(_was_read, entries))):
-            yield source.display_name
+            is_of_system = any(entry.format in SYSTEM_READERS for entry in entries)
+            yield source.display_name, _ONLY_SYSTEM if is_of_system else _NOTHING_READABLE
 
 
 def _is_damage(reason: str) -> bool:

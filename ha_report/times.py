@@ -177,6 +177,19 @@ def local_zone() -> tzinfo:
     return tz.tzlocal()
 
 
+_UNKNOWN_ZONE_NAME = "local time"
+
+
+def unknown_zone(offset: timedelta) -> timezone:
+    """Return a zone that shows times as they were written, after they were read with `offset` for want of a clue."""
+    return timezone(offset, _UNKNOWN_ZONE_NAME)
+
+
+def is_known(zone: tzinfo) -> bool:
+    """Say whether times in a zone may be shown with their offset, or converted."""
+    return zone.tzname(None) != _UNKNOWN_ZONE_NAME
+
+
 def end_of_moment(time_us: int) -> int:
     """Return the latest time that a timestamp can stand for: one in whole seconds covers its second."""
     return time_us if time_us % SECOND else time_us + SECOND - 1

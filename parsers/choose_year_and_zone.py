@@ -62,6 +62,12 @@ class BundleDates:
         self._guessed_dates: list[int] = []  # dates that are not certain, but better than the age of a file
         self._status_dates: list[int] = []  # of statuses that belong to no node, and so count for each
         self._shifts: dict[str, int] = {}  # microseconds to add to the times of nodes
+        self._follows_clock_change = False
+
+    @property
+    def is_zone_known(self) -> bool:
+        """Whether the user or a file tells the zone, once the files are dated."""
+        return bool(self._user_zone or self._bundle_clues.offsets or self._follows_clock_change)
 
     def date(self, readings: Readings, reread_log: Callable[[BundleFile], None]) -> None:
         """Date all files and add the resulting notes to `readings`; `reread_log` re-reads a log completely."""
@@ -140,6 +146,7 @@ class BundleDates:
         change = None if self._user_zone else next(self._clock_changes(), None)
         if change is None:
             return []
+        self._follows_clock_change = True
         for dated in self.files:
             if not dated.has_zone_clue or dated.zone.utcoffset(None) in change.offsets:
                 dated.zone = change.zone

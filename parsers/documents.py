@@ -20,6 +20,7 @@ from parsers.configuration import cib_tree
 from parsers.logs.log_file import EXAMPLE_LENGTH, MAX_EXAMPLES
 from parsers.readers_by_format import FORMATS_WITH_TIMES, READERS, SAR, SYSTEM_READERS, pasted_outputs, reader_of
 from parsers.recognise import CLUSTER_CONF, HEAD_BYTES, HEADING, has_sections, text_format, xml_format
+from parsers.status import bans
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
 from parsers.status.recognise import looks_like_status
@@ -122,7 +123,9 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
     lines = text.split("\n")
     has_status = looks_like_status(body)
     if has_status:
-        document.snapshots += crm_mon_text.read_all([line[:MAX_STATUS_LINE] for line in lines], file, zone)
+        status_lines = [line[:MAX_STATUS_LINE] for line in lines]
+        document.snapshots += crm_mon_text.read_all(status_lines, file, zone)
+        document.facts += bans.bans_in_text(status_lines, document.snapshots[-1])
         document.undecoded += document.snapshots[-1].undecoded
     known_format = kind if kind in READERS else text_format(body)
     facts = reader_of(known_format)(lines, file) if known_format in READERS else None
@@ -170,6 +173,7 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
         document.facts.append(configuration)
     else:
         document.snapshots.append(crm_mon_xml.read(tree.root, file, zone))
+        document.facts += bans.bans_in_xml(tree.root, document.snapshots[-1])
     document.undecoded += document.snapshots[-1].undecoded
 
 
@@ -184,7 +188,9 @@ def _parsed_cib(data: bytes) -> tuple[xml_tree.XmlDocument, ClusterModel | None]
 
 def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:
     """Add the content of a file to `readings` and to its `entry` there; times without a zone are in `zone`."""
-    data, damage = read_beginning(path, MAX_DOCUMENT_BYTES)
+    data, damage = read_beginning(path, MAX_DOCUMENT_BYTES + 1)
+    if len(data) > MAX_DOCUMENT_BYTES:
+        data, damage = data[:MAX_DOCUMENT_BYTES], f"it has over {MAX_DOCUMENT_BYTES >> 20} MB; split it"
     document = read_document(data, entry.format, entry.path, zone, collected_us)
     entry.bytes, entry.lines = len(data), data.count(b"\n") + (not data.endswith(b"\n"))
     entry.is_cut_off = document.is_cut_off

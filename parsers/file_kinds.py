@@ -39,6 +39,7 @@ from parsers.recognise import (
     xml_format,
 )
 from parsers.source_files import Bundle, FoundFile
+from parsers.status.printed_times import offset_in_status
 from parsers.status.recognise import looks_like_status
 from parsers.text import journal_file
 from parsers.text.dates import end_of_journal, latest_date, utc_offset
@@ -312,6 +313,8 @@ def add_text_clues(file: BundleFile) -> None:
 def _add_clues_of_head(file: BundleFile) -> None:
     if file.input.skipped is None and (file.log is None or file.log.first is None or file.has_snapshot):
         file.clues.add([latest_date(file.head)], [])
+    if file.has_snapshot and file.input.format != "cib":
+        file.clues.add([], [offset_in_status(file.head)])
     if file.restored is not None:
         file.clues.add(file.restored.export.dates, file.restored.export.offsets)
     if file.input.format is None and file.head:

@@ -11,8 +11,10 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES, FileFacts, Readings, Window
+from ha_report.cluster.model.configuration import BANS_OF_STATUS, Configuration
 from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, Source
 from ha_report.cluster.model.node_system import SudoCommand, SystemFacts
+from ha_report.cluster.time_tolerances import ONE_GATHERING
 from ha_report.files.bundle_format import MANIFEST
 from ha_report.files.compression import is_compressed
 from ha_report.files.rotation import file_order, unrotated
@@ -119,6 +121,8 @@ def read(
             _add_sudo_commands(dated, dates.collected_us(dated), readings)
             add_original_size(dated.file)
     readings.changing_zone = _changing_zone(dates.files)
+    readings.has_zone = dates.is_zone_known or not any(map(_has_local_times, files))
+    _drop_needless_bans(readings)
     _date_facts(files, readings)
     _assign_facts_to_nodes(files, readings)
     readings.secret_sources = [file.secret_source(options.jobs) for file in files if file.may_label_secrets()]
@@ -303,6 +307,26 @@ def _changing_zone(files: Sequence[DatedFile]) -> tzinfo | None:
     times = [time_us for file in logs for time_us in (file.input.first_time_us, file.input.last_time_us) if time_us]
     offsets_s = {offset_s for file in logs if file.log for offset_s in file.log.clock.offsets}
     return changing_zone(fullest.zone, offsets_s, min(times), max(times)) if times else None
+
+
+def _has_local_times(file: BundleFile) -> bool:
+    """Say whether a file has times by its node's clock.  Those of a CIB count from 1970, and are true in any zone."""
+    return file.input.format != "cib" and (file.input.first_time_us is not None or file.has_snapshot)
+
+
+def _drop_needless_bans(readings: Readings) -> None:
+    """Drop the bans that statuses list if there is a configuration, or else those of all but the latest status."""
+    formats = {file.facts.source_format for file in readings.facts if isinstance(file.facts, Configuration)}
+    if BANS_OF_STATUS not in formats:
+        return
+    times = {snapshot.file: snapshot.time_us or 0 for snapshot in readings.snapshots}
+    current_us = max(times.values()) - ONE_GATHERING
+
+    def is_needless(file: FileFacts) -> bool:
+        is_list_of_bans = isinstance(file.facts, Configuration) and file.facts.source_format == BANS_OF_STATUS
+        return is_list_of_bans and (len(formats) > 1 or 0 < times[file.file] < current_us)
+
+    readings.facts = [file for file in readings.facts if not is_needless(file)]
 
 
 def _date_facts(files: Iterable[BundleFile], readings: Readings) -> None:

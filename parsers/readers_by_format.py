@@ -4,10 +4,11 @@ from collections.abc import Callable, Sequence
 from importlib import import_module
 from typing import Any
 
-from ha_report.cluster.model.configuration import MachineFacts
+from ha_report.cluster.model.configuration import MachineFacts, StackFacts
 from ha_report.files.safe_regex import lazy_compile
 from parsers.bundle_layouts import UNITS
 from parsers.recognise import TEXT_SIGNATURES, formats_in
+from parsers.system.sar_signatures import is_sar_text
 
 PACKAGE_LOG = "system-package-log"
 SAR = "system-sar"
@@ -52,7 +53,7 @@ METRIC_READERS = {
 # The readers of these also take the node's time.
 FORMATS_WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")
 # These outputs are also read when pasted into a log or below another output.
-_PASTED_FORMATS = ("drbd", "open-files", "processes", "sbd-settings", "units")
+_PASTED_FORMATS = ("drbd", "open-files", "processes", "quorum", "sbd-settings", "units")
 
 _TIME = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
 # The title, or how the log of a package manager begins.
@@ -62,10 +63,6 @@ _FIRST_LINE = lazy_compile(
     rf"|Start-Date: \d{{4}}-|{_TIME}\S* (?:INFO --- logging initialized|SUBDEBUG (?:Installed|Upgraded?|Erase): )"
     rf"|[A-Z][a-z]{{2}} \d\d \d\d:\d\d:\d\d (?:Installed|Updated|Erased): \S+$|{_TIME}\|(?:command|install|remove|radd|patch) *\|"
 )
-# iostat and pidstat have the same banner, but other lines below it.
-_SAR_BEGINNING = lazy_compile(r"Linux \S+ \(\S+\)\s+\d.*\n\s*\d\d[:.時时]\d\d[:.分]\d\d(?!.* PID )")
-# A paste that goes on with a log is read as a log.
-_NOT_SAR = lazy_compile(r"\n(?!\s|\x1b|Linux |\d\d[:.時时]\d\d|\S+\s?:\s).*\n")
 
 
 def reader_of(text_format: str) -> Callable[..., Any]:
@@ -77,7 +74,7 @@ def reader_of(text_format: str) -> Callable[..., Any]:
 
 def system_format(head: str) -> str | None:
     """Return the operating system format that a text's first line indicates, if any."""
-    if head.startswith("Linux ") and _SAR_BEGINNING.match(head[:500]) and not _NOT_SAR.search(head):
+    if is_sar_text(head):
         return SAR
     match = _FIRST_LINE.match(head[:500].lstrip().partition("\n")[0].rstrip())
     name = None
@@ -86,7 +83,9 @@ def system_format(head: str) -> str | None:
     return name if name in SYSTEM_READERS else None
 
 
-def pasted_outputs(lines: Sequence[str], head: str, file: str, known_format: str | None = None) -> list[MachineFacts]:
+def pasted_outputs(
+    lines: Sequence[str], head: str, file: str, known_format: str | None = None
+) -> list[MachineFacts | StackFacts]:
     """Return the facts in command outputs that were pasted into a text of another format, `known_format`."""
     all_facts = [reader_of(name)(lines, file) for name in formats_in(head, _PASTED_FORMATS) if name != known_format]
-    return [facts for facts in all_facts if any(facts)]
+    return [facts for facts in all_facts if isinstance(facts, StackFacts) or any(facts)]

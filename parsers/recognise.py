@@ -86,7 +86,7 @@ TEXT_SIGNATURES = (
     FormatSignature("ha.cf", r"^(?:keepalive|deadtime|initdead|udpport) +\d|^crm (?:yes|respawn|on)", "keepalive 1", ("keepalive ", "deadtime ", "initdead ", "udpport ", "crm "), "membership.reader.read"),
     FormatSignature("crm-configure", r"^(?:primitive|property|rsc_defaults|location|colocation|order|group|clone|ms)\b.*(?:\\$|=|:)|^[ \t]+primitive \S+ (?:[\w-]+:)+[\w-]+", "primitive r_ip IPaddr2 \\", ("primitive", "property", "rsc_defaults", "location", "order", "group", "clone", "ms"), "configuration.text.read"),
     FormatSignature("pcs-config", r"^Cluster Name:|^ ?Resource: \S+ \(class=|^(?:Location|Ordering|Colocation|Ticket) Constraints:", "Cluster Name: alpha", ("Cluster Name:", "Resource: ", " Constraints:"), "configuration.text.read"),
-    FormatSignature("quorum", r"^Quorum information$|^Quorum provider:", "Quorum information", ("Quorum ",), "membership.reader.read"),
+    FormatSignature("quorum", r"^[ \t]*(?:(?:Q|Voteq)uorum information *$|Quorum provider:|Highest expected: +\d)", "Quorum information", ("uorum ", "Highest expected:"), "membership.reader.read"),
     FormatSignature("cfgtool", r"^Printing (?:ring|link) status|^Local node ID \d+", "Local node ID 1, transport knet", ("Printing ", "Local node ID "), "membership.reader.read"),
     FormatSignature("cl_status", r"^Heartbeat is running on this machine", "Heartbeat is running on this machine.", ("Heartbeat is running",), "membership.reader.read"),
     FormatSignature(CLUSTER_STOPPED, _NOT_RUNNING, "Error: cluster is not currently running on this node", ("cluster is not ", "to cluster failed: ", "to the CIB", "to CIB failed"), "membership.reader.read"),

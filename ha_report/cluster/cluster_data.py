@@ -129,6 +129,7 @@ class Readings:
     caveats: list[str] = field(default_factory=list)  # short notes without which the answer would mislead
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     offsets: Counter[timedelta] = field(default_factory=Counter)  # the number of events for each UTC offset
+    has_zone: bool = True  # False: nothing tells the zone of the times that lack one
     changing_zone: tzinfo | None = None  # of logs that span a change of daylight saving time
     clock_shifts: dict[str, int] = field(default_factory=dict)  # microseconds that were added to the times of nodes
     # Files in a bundle or a node's folder, as opposed to excerpts that a person selected.
@@ -157,6 +158,7 @@ class ClusterData:
     strangers: dict[str, Source] = field(default_factory=dict)  # nodes that a status lists and corosync does not have
     window_us: tuple[int | None, int | None] = (None, None)  # first and last time in the files
     zone: tzinfo = timezone.utc  # the time zone of most log lines
+    has_zone: bool = True  # False: nothing tells it, so times are true only as they were written, in `zone`
     clock_shifts: dict[str, int] = field(default_factory=dict)  # microseconds that were added to the times of nodes
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
     caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words

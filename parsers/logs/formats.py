@@ -74,6 +74,7 @@ _TAG = (
     r"(?:/(?=fence_))?(?P<program>[^\s\[\]():]+)(?:\((?P<instance>[^()\s]+)\))?(?:\[(?P<pid>\w*)\])?:,?"
     r"(?:\s*\[\d*\]:)?(?:\s*<\d+>)?(?:\s*" + _LEVEL + r"\s*:)?(?P<message>.*)"
 )
+_STRUCTURED_DATA = r"(?:-|(?:\[(?:[^\]\\]|\\.)*\])+)"  # of RFC 5424: elements in brackets, in which "\]" is no end
 
 # The agent and its resource.  Since resource-agents 4.1 they appear after the time and one or two blanks; in older
 # versions, and still in the debug log, before the time (heartbeat/ocf-shellfuncs.in).
@@ -179,7 +180,7 @@ FORMATS = (
         marker=">1 ",
         before=r"<\d{1,3}>1 ",
         stamp=_ISO,
-        after=rf"{_ZONE} (?P<host>\S+) (?P<program>\S+) (?P<pid>\S+) \S+ (?:-|\[.*?\]) ?(?:\s*{_LEVEL}\s*:)?(?P<message>.*)",
+        after=rf"{_ZONE} (?P<host>\S+) (?P<program>\S+) (?P<pid>\S+) \S+ {_STRUCTURED_DATA} ?\ufeff?(?:\s*{_LEVEL}\s*:)?(?P<message>.*)",
         example="<29>1 2026-11-23T02:05:04.250118+08:00 node01 pacemaker-controld 912 - -  warning: Quorum lost",
     ),
     LineFormat(

@@ -28,6 +28,9 @@ _CATCH_ALL_FORMATS = ("dated", "headless", "hostless")
 _LEVELS = {"emerg": "crit", "alert": "crit", "err": "error", "warn": "warning", "trace": "debug"}
 _POSTGRESQL_LEVELS = {"LOG": "info", "WARNING": "warning", "ERROR": "error", "FATAL": "crit", "PANIC": "crit"}
 _PID_DIGITS = 9
+_UNKNOWN_NAME = "-"  # of a host or program, also in the lines that are restored from an export
+# With chain_hostnames(yes), syslog-ng puts its source before the local host, and each relay adds the sender that it saw.
+_CHAINED_HOSTS = lazy_compile(r"(?:[\w.-]+@)?(?P<origin>\w[\w.-]*)(?:/[\w.:-]+)*")
 _STAMPS = tuple(map(lazy_compile, STAMPS))
 _MAX_CACHED = 10_000  # headers; a log of connections has a new pid in each
 
@@ -142,13 +145,13 @@ def fields_of(text: str) -> LineFields:
 
 def header_of(line_format: LineFormat, groups: dict[str, str | None]) -> LineHeader:
     """Return the header of a line in which the expressions of `line_format` have found `groups`."""
-    host = groups.get("host")
-    if host == "-":  # stands for an unknown host, also in the lines that are restored from an export
-        host = None
+    host, program = (None if name == _UNKNOWN_NAME else name for name in (groups.get("host"), groups.get("program")))
+    if host and (chain := _CHAINED_HOSTS.fullmatch(host)):
+        host = chain["origin"]
     return LineHeader(
         line_format.name,
         host=host,
-        program=groups.get("program"),
+        program=program,
         instance=groups.get("instance"),
         level=_normalised_level(groups.get("level")),
         pid=whole_number(groups.get("pid"), _PID_DIGITS),

@@ -35,7 +35,7 @@ _SETTING = lazy_compile(r"(?P<name>[A-Z][A-Za-z ]*?):\s*(?P<value>.*)")
 _MEMBER = lazy_compile(
     r"(?P<id>\d{1,10}|0x[0-9a-fA-F]{1,8})\s+(?P<votes>\d{1,6})\s+(?:(?:[A-Z,]+)\s+)?(?P<name>\S+)(?P<local> \(local\))?"
 )
-QUORUMTOOL_SIGNATURE = lazy_compile(r"Quorum provider:.*|Quorum information|Votequorum information|Quorum type:.*")
+QUORUMTOOL_SIGNATURE = lazy_compile(r"(?:Quorum provider|Quorum type|Highest expected):.*|(?:Q|Voteq)uorum information")
 _IGNORED_FIELDS = frozenset(
     {
         "Date",

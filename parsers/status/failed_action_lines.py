@@ -14,6 +14,7 @@ from parsers.status.failed_actions import CONTINUATION, FailedAction, read_failu
 from parsers.status.pasted_lines import MAX_PARTS, StatusLine
 
 _PADDING = lazy_compile(r"(?<=\S) {24,}(?=\S)")
+_MIN_EQUAL_WIDTHS, _MIN_EQUAL_WIDTHS_WITH_PATH = 3, 2
 
 
 def read_entry(lines: Sequence[StatusLine], position: int) -> tuple[FailedAction | None, int]:
@@ -41,7 +42,33 @@ def _without_padding(line: StatusLine) -> list[StatusLine]:
 
 
 def _most_complete_parse(parts: Sequence[StatusLine]) -> FailedAction | None:
-    return max(map(read_failure, _joined_texts(parts[:MAX_PARTS])), key=_completeness)
+    parts = parts[:MAX_PARTS]
+    separators = _best_separators(parts)
+    if width := _narrow_terminal_width(parts, separators):
+        parts = [part._replace(separator="") if part.width == width else part for part in parts]
+        separators = _best_separators(parts)
+    return read_failure(_joined(parts, separators))
+
+
+def _best_separators(parts: Sequence[StatusLine]) -> tuple[str, ...]:
+    """Return what to put between the lines for the most fields; of equally good ways, the most likely."""
+    ways = list(itertools.product(*itertools.starmap(_separators, itertools.pairwise(parts))))
+    if len(ways) == 1:
+        return ways[0]
+    return max(ways, key=lambda separators: _completeness(read_failure(_joined(parts, separators))))
+
+
+def _narrow_terminal_width(parts: Sequence[StatusLine], separators: Sequence[str]) -> int | None:
+    """Return the width of lines that a terminal broke, though they are as short as those of a mail.
+
+    A mail program breaks a word only after a hyphen, and rarely makes several lines of the same width.
+    """
+    width = max(part.width for part in parts)
+    full = [(part, separator) for part, separator in zip(parts, separators, strict=False) if part.width == width]
+    splits_word = any(not separator and not part.bare.endswith("-") for part, separator in full)
+    ends_in_path = any("/" in part.bare.rpartition(" ")[2] for part, _ in full)
+    needed_count = _MIN_EQUAL_WIDTHS_WITH_PATH if ends_in_path else _MIN_EQUAL_WIDTHS
+    return width if splits_word or len(full) >= needed_count else None
 
 
 def _continuation_candidates(lines: Sequence[StatusLine], position: int) -> Iterator[tuple[int, StatusLine]]:
@@ -57,13 +84,8 @@ def _continuation_candidates(lines: Sequence[StatusLine], position: int) -> Iter
         yield index, line
 
 
-def _joined_texts(parts: Sequence[StatusLine]) -> Iterator[str]:
-    """Yield the lines joined in every way, the most likely first."""
-    orders = [_separators(part, after) for part, after in itertools.pairwise(parts)]
-    for separators in itertools.product(*orders):
-        yield parts[0].bare + "".join(
-            separator + part.bare for separator, part in zip(separators, parts[1:], strict=True)
-        )
+def _joined(parts: Sequence[StatusLine], separators: Sequence[str]) -> str:
+    return parts[0].bare + "".join(separator + part.bare for separator, part in zip(separators, parts[1:], strict=True))
 
 
 def _separators(part: StatusLine, after: StatusLine) -> tuple[str, str]:

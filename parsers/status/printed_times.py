@@ -17,6 +17,10 @@ from parsers.text.dates import offset_s
 CTIME = r"(?:\w{3},?\s+)?(?P<month>[A-Z][a-z]{2})\s+(?P<day>\d{1,2})\s+(?P<clock>\d{1,2}:\d\d:\d\d)(?:\s+(?P<zone>UTC|GMT|[A-Z]{3,5}))?\s+(?P<year>\d{4})"
 ISO = r"(?P<date>\d{4}-\d\d-\d\d)[ T](?P<iso_clock>\d\d:\d\d:\d\d)(?:[.,](?P<fraction>\d{1,9}))?\s*(?P<offset>Z|[+-]\d\d:?\d\d)?"
 ANY_TIME = lazy_compile(rf"\s*(?:{CTIME}|{ISO})")
+_TIME_WITH_OFFSET = lazy_compile(
+    r"""(?:(?:last-(?:rc-change|run|failed|successful)|last_updated|completed)=["']|last updated | at )"""
+    r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)(?:\.\d{1,9})?(?: (?=[+-]))?(Z|[+-]\d\d:\d\d)"
+)
 
 UNIT_MS = {"d": 86_400_000, "h": 3_600_000, "m": 60_000, "min": 60_000, "s": 1000, "ms": 1}
 DURATION = lazy_compile(r"(\d{1,9}(?:\.\d{1,9})?)\s*(ms|min|[dhms])(?![a-z])")
@@ -34,6 +38,12 @@ def read_time(text: str | None, zone: tzinfo) -> int | None:
         return microseconds(moment)
     except (ValueError, OverflowError):  # the 31st of June, or the last hour of the year 9999
         return None
+
+
+def offset_in_status(text: str) -> int | None:
+    """Return the seconds east of UTC of the latest time that a status prints with its zone, which is that of the node."""
+    times = _TIME_WITH_OFFSET.findall(text)
+    return offset_s(max(times)[1]) if times else None
 
 
 def epoch_us(text: str | None) -> int | None:

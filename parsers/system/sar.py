@@ -1,6 +1,6 @@
 """Reads the text that sar prints, from sysstat 7 on.
 
-A report begins with a banner, which has the only date.  Tables follow, separated by empty lines.  A row covers the time
+A report begins with a banner, which has the only date.  Tables follow, each below its header.  A row covers the time
 since the row above it, or since the time in the header.  No time has a zone.
 
 Sources: sar(1), and the expected outputs in sysstat's tests.
@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from datetime import datetime, timezone, tzinfo
 from functools import lru_cache, partial
+from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import SamplesIn, Window
@@ -21,6 +22,8 @@ from parsers.logs.timestamps_and_year_rollover import DAY, CachedZone
 _BANNER = re.compile(r"Linux \S{1,99} \((\S{1,255})\)\s+(\d{1,4})([-/.年])(\d\d)[-/.月](\d{2,4})")
 _CLOCK = re.compile(r"([0-2]\d)[:.時时]([0-5]\d)[:.分]([0-5]\d)秒?(?: ([AP])M)?")
 _CLOCK_LENGTH = len("12:00:01 AM")
+# Unlike a row, it has no figure after its time.  Nor has a comment.
+_HEADER = re.compile(r"^\d\d[:.時时]\S+(?:[ \t]+(?!COM )[^\d\s]\S*)+[ \t]*$", re.MULTILINE)
 _COLOUR = re.compile(r"\x1b\[[\d;]*m")
 _FACTORS = {"%": 1, "B": 1 / 1024, "k": 1, "M": 1 << 10, "G": 1 << 20, "T": 1 << 30}  # of --human; sizes are in kB
 _MAX_VALUE = 1e12  # more comes from a counter that wrapped around
@@ -132,8 +135,10 @@ class _Report:
     def metrics(self, text: str, line: int) -> Iterator[Metric]:
         """Yield the samples of a text that begins on `line`."""
         last_columns: tuple[str, ...] = ()
-        for table in text.split("\n\n"):
-            header, _, body = table.lstrip("\n").partition("\n")
+        starts = [header.start() for header in _HEADER.finditer(text)]
+        line += text.count("\n", 0, starts[0]) if starts else 0
+        for start, end in pairwise([*starts, len(text)]):
+            header, _, body = text[start:end].partition("\n")
             if clock := _clock_of(header[:_CLOCK_LENGTH]):
                 columns = tuple(header[clock.length :].split())
                 if columns != last_columns:  # otherwise the header is repeated within a table
@@ -141,9 +146,9 @@ class _Report:
                 last_columns = columns
                 if formulas := _formulas_for(columns):
                     self._advance(clock.time_us)
-                    for row in self._rows(columns, body, line + table.index(header) + 1):
+                    for row in self._rows(columns, body, line + 1):
                         yield from self._samples(row, formulas)
-            line += table.count("\n") + 2
+            line += text.count("\n", start, end)
 
     def _advance(self, clock_us: int) -> None:
         """Move on to a time of day, past midnight or into the hour that repeats in autumn."""

@@ -5,6 +5,7 @@ from pathlib import Path
 from ha_report.cluster.model.core import EMPTY_FILE, NO_CONTENT
 from ha_report.files.compression import DECODE_CHUNK, DECOMPRESSION_ERRORS, compression_of, open_decompressed
 from parsers.recognise import HEAD_BYTES, describe_unsupported, is_binary
+from parsers.system.sar_signatures import describe_other_output
 
 NESTED_ARCHIVE = "an archive inside an archive"
 BINARY = "binary"
@@ -41,7 +42,7 @@ def _why_not_text(path: Path, data: bytes) -> str | None:
     """Return why a file that begins with `data` is not text; None if it is."""
     if not data:
         return EMPTY_FILE if path.stat().st_size == 0 else NO_CONTENT
-    if kind := describe_unsupported(data):
+    if kind := describe_unsupported(data) or describe_other_output(data):
         return kind
     if compression_of(data) is not None or data[257:262] == b"ustar" or data.startswith(b"PK\x03\x04"):
         return NESTED_ARCHIVE

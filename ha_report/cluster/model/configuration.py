@@ -133,11 +133,14 @@ class Constraint(NamedTuple):
     source: Source
 
 
+BANS_OF_STATUS = "crm_mon"  # the format of a configuration that has only the bans that a status lists
+
+
 @dataclass(frozen=True)
 class Configuration:
     """The cluster configuration that one file contains."""
 
-    source_format: str  # "crm", "pcs", "cib"
+    source_format: str  # "crm", "pcs", "cib"; or BANS_OF_STATUS
     resources: tuple[ConfiguredResource, ...] = ()
     constraints: tuple[Constraint, ...] = ()
     properties: dict[str, str] = field(default_factory=dict)

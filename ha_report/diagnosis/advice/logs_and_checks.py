@@ -5,6 +5,7 @@ systemd.time(7).
 """
 
 from collections.abc import Iterator
+from datetime import timezone, tzinfo
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -167,7 +168,7 @@ def system_log(data: ClusterData) -> str:
 def journal(data: ClusterData, time_us: int | None, *options: str, words: tuple[str, ...] = ()) -> Command:
     """Return the command that shows the system log around the time of a failure, optionally filtered by `words`.
 
-    Times are in UTC, as in the report, whatever the time zone of the node is.
+    Times are in UTC, whatever the node's zone is; if the files do not tell that zone, they are as the node wrote them.
     """
     patterns = "".join(f" -e {quote(word)}" for word in words)
     if not has_systemd(data):
@@ -175,18 +176,19 @@ def journal(data: ClusterData, time_us: int | None, *options: str, words: tuple[
         if words:
             return Command(f"grep -i{patterns} {log} | less")
         return Command(f"less {log}")
-    text = " ".join(["TZ=UTC journalctl", *map(quote, (*_time_range_options(time_us), *options))])
+    program, zone = ("TZ=UTC journalctl", timezone.utc) if data.has_zone else ("journalctl", data.zone)
+    text = " ".join([program, *map(quote, (*_time_range_options(time_us, zone), *options))])
     if words:
         text += f" | grep -i{patterns}"
     return Command(text)
 
 
-def _time_range_options(time_us: int | None) -> tuple[str, ...]:
+def _time_range_options(time_us: int | None, zone: tzinfo) -> tuple[str, ...]:
     """Return the options of journalctl for the time of a failure; if it is not known, for the latest lines."""
     if time_us is None:
         return ("--lines=50",)
     moments = (("since", time_us - LOG_READ_BEFORE), ("until", time_us + LOG_READ_AFTER))
-    return tuple(f"--{name}={instant(moment).strftime('%Y-%m-%d %H:%M:%S')}" for name, moment in moments)
+    return tuple(f"--{name}={instant(moment).astimezone(zone):%Y-%m-%d %H:%M:%S}" for name, moment in moments)
 
 
 def kernel_log(data: ClusterData, _resource: str, time_us: str | int | None = None) -> Command:

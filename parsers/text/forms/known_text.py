@@ -6,6 +6,7 @@ from functools import lru_cache
 from ha_report.files.safe_regex import lazy_compile
 from parsers.recognise import text_format, xml_format
 from parsers.status.recognise import looks_like_status
+from parsers.system.sar_signatures import is_sar_text
 from parsers.text.forms.log_line import is_log
 
 _ROOTS = ("?xml", "cib", "crm_mon", "pacemaker-result")
@@ -29,4 +30,4 @@ def is_known_non_xml(text: str) -> bool:
     """Return whether a text is a log, a status output or another document that is not XML."""
     if not text.isascii():
         text = text.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
-    return is_log(text) or text_format(text) is not None or looks_like_status(text)
+    return is_log(text) or text_format(text) is not None or looks_like_status(text) or is_sar_text(text)

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
+from ha_report.cluster.canonical_names import short_host_name
 from ha_report.files.safe_regex import lazy_compile
 from parsers.logs.unknown_errors import DAEMONS
 from parsers.text.forms.export import Entry
@@ -33,6 +34,7 @@ _HEADER = lazy_compile(
 )
 _TAG = lazy_compile(r"(?P<program>[\w./-]{1,60})(?:\([^()\s]{1,100}\))?(?:\[\d*\])?:?(?P<more> .*)?", re.DOTALL)
 _WORD = lazy_compile(r"[\w.-]{1,253}")
+_ADDRESS = lazy_compile(r"[\d.]+|[\da-f]*:[\da-f:]+")
 # Priorities and facilities of syslog(3), which are not hosts.
 _SYSLOG_WORDS = frozenset(
     "emerg alert crit critical err error warn warning notice info debug kern user mail daemon auth syslog lpr news uucp cron authpriv ftp".split()
@@ -128,13 +130,22 @@ def _leading_tag(message: str) -> re.Match[str] | None:
     return None
 
 
+def _is_host_of_header(word: str, tag: re.Match[str], host: str) -> bool:
+    """Say whether the word before a program is its host: Graylog removes only the time from a line of syslog."""
+    if not _is_host(word):
+        return False
+    if host and not _ADDRESS.fullmatch(host):
+        return short_host_name(word) == short_host_name(host)
+    return tag.string[: tag.start("more")].endswith("]:") or tag["program"] == "kernel"
+
+
 def is_complete_log_line(message: str) -> bool:
     """Return whether a message is a whole line of a log, with its time."""
     return _HEADER.match(message) is not None
 
 
 def row_entry(line_number: int, row: Sequence[str], columns: Columns) -> Entry:
-    """Return the entry in a row; its message may be a whole line itself, or begin with the program."""
+    """Return the entry in a row; its message may be a whole line itself, or begin with host or program."""
     message, time, host, program, pid = (
         row[column].strip().replace("\n", " ") if column is not None and column < len(row) else ""
         for column in columns[:5]
@@ -143,6 +154,9 @@ def row_entry(line_number: int, row: Sequence[str], columns: Columns) -> Entry:
         return Entry(line_number, " ".join(filter(None, row)))
     if is_complete_log_line(message):
         return Entry(line_number, message, time, None, columns.zone)
+    first_word, _, rest = message.partition(" ")
+    if (tag := _leading_tag(rest)) and _is_host_of_header(first_word, tag, host):
+        host, program, message = first_word, "", rest
     if not program and (match := _leading_tag(message)):
         program, message = message[: match.start("more")], match["more"].strip()
     return Entry(line_number, message, time, syslog_header(host, program.removesuffix(":") or "-", pid), columns.zone)

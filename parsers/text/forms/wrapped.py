@@ -7,6 +7,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
+from parsers.system.sar_signatures import is_sar_text
 from parsers.text.forms.model import Form, Lines, NumberedLine
 
 _SAMPLE_LINES = 400  # examined to detect wrapping
@@ -17,6 +18,8 @@ _QUOTE = lazy_compile(r"^(?:> ?)+")  # the quote marks of a mail reply
 _MIN_SHARE = 0.8  # of the broken lines must fit a width
 _LENGTH_SPREAD, _MIN_BREAKS = 25, 4  # allowed spread in line length; broken lines needed as evidence
 _MIN_EQUAL_LENGTHS = 4  # this many broken lines of equal length suggest that width
+_USUAL_TERMINAL_WIDTH = 80
+_MIN_FULL_SHARE = 0.7  # of a terminal's broken lines; the others have lost a blank at their end
 _MAX_PARTS = 40  # of one line
 _LOG_LINE_START = lazy_compile(
     r"(?:[>\s]*)(?:<\d{1,3}>1? ?)?(?:\[?\d{1,2}:\d\d:\d\d|[^\W\d_]{3,6}\.? {1,2}\d{1,2} \d\d:\d\d:\d\d|\d{4}[-/]\d\d[-/]\d\d[T_ ]\d\d:\d\d"
@@ -38,7 +41,7 @@ def _breaks(head: str) -> tuple[list[str], list[_Break]]:
     """Return the first lines of a log, and where they may have been broken."""
     lines = [line.strip("\r\0") for line in head.split("\n")[:_SAMPLE_LINES]]
     begins = [_LOG_LINE_START.match(line) is not None for line in lines]
-    if not any(begins):
+    if not any(begins) or is_sar_text(head):
         return lines, []
     return lines, [
         _Break(len(line), len(following.partition(" ")[0]), line.endswith(" "))
@@ -92,14 +95,16 @@ def _explains_breaks(width: int, broken: list[_Break], *, is_usual: bool) -> boo
 def _unwrap(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines as they were before they were broken."""
     all_lines = list(lines)
-    width = _wrap_width("\n".join(text for _, text in all_lines[:_SAMPLE_LINES]))
+    head = "\n".join(text for _, text in all_lines[:_SAMPLE_LINES])
+    width = _wrap_width(head)
+    splits_words = width is not None and _is_of_terminal(width, _breaks(head)[1])
     line_number, joined_line, last, parts = 0, "", "", 0
     for number, text in all_lines:
         if parts and width and parts < _MAX_PARTS and _continues(last, text, width):
             if _BROKEN_WORD.search(joined_line):
                 joined_line = joined_line.rstrip()
             else:
-                joined_line += _separator(last, text, width)
+                joined_line += _separator(last, text, width, splits_words=splits_words)
             continuation = _QUOTE.sub("", text) if joined_line.startswith(">") else text
             joined_line += continuation.lstrip(" ")
             parts += 1
@@ -118,11 +123,17 @@ def _continues(before: str, text: str, width: int) -> bool:
     return len(before) <= width < len(before) + len(text.partition(" ")[0]) + 2
 
 
-def _separator(before: str, text: str, width: int) -> str:
+def _is_of_terminal(width: int, broken: list[_Break]) -> bool:
+    """Say whether a terminal broke the lines: they are wider than those of a mail, or nearly all have the full width."""
+    full_count = sum(line.length == width for line in broken)
+    return width >= _USUAL_TERMINAL_WIDTH or full_count >= max(len(broken) * _MIN_FULL_SHARE, _MIN_EQUAL_LENGTHS)
+
+
+def _separator(before: str, text: str, width: int, *, splits_words: bool) -> str:
     """Return the separator lost at a break: a terminal breaks inside words, a mail program between them."""
     if before.endswith(" ") or text.startswith(" "):
         return " " if text.startswith(" ") and not before.endswith(" ") else ""
-    return "" if len(before) == width and width >= 80 else " "  # noqa: PLR2004 - a terminal's narrowest
+    return "" if len(before) == width and splits_words else " "
 
 
 def _is_flowed(head: str) -> bool:

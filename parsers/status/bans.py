@@ -1,0 +1,77 @@
+"""Reads the negative location constraints that crm_mon lists: in its XML, and in its text with --neg-locations.
+
+Sources: `ban_list` in lib/pengine/pe_output.c of Pacemaker 2.1; `print_ban` in tools/crm_mon.c of 1.1.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.cluster.model.configuration import BANS_OF_STATUS, Configuration, Constraint
+from ha_report.cluster.model.core import Snapshot, Source, base_name
+from ha_report.files.safe_regex import lazy_compile
+from parsers.status.pasted_lines import restore_lines
+from parsers.text.xml_tree import XmlElement
+
+_BAN = lazy_compile(
+    r"(?P<id>\S+)\s+prevents (?P<resource>\S+) from running (?P<role>as \w+ |in \w+ role )?on (?P<node>[^\s@]+)\S*(?: \(\S+\))?"
+)
+_INFINITE_BAN_PREFIXES = ("cli-ban-", "drbd-fence-by-handler-")
+_MINUS_INFINITY = "-1000000"
+
+
+class _Ban(NamedTuple):
+    id: str
+    resource: str
+    node: str
+    is_for_promoted_role: bool
+    score: str | None  # the text has none
+    line: int
+
+
+def bans_in_text(lines: Sequence[str], snapshot: Snapshot) -> list[Configuration]:
+    """Return the bans in the lines of a status as a partial configuration, if it has any."""
+    if not any("prevents " in line for line in lines):
+        return []
+    matches = ((line.number, ban) for line in restore_lines(lines) if (ban := _BAN.fullmatch(line.bare)))
+    bans = (_Ban(ban["id"], ban["resource"], ban["node"], bool(ban["role"]), None, line) for line, ban in matches)
+    return _configurations(bans, snapshot)
+
+
+def bans_in_xml(root: XmlElement, snapshot: Snapshot) -> list[Configuration]:
+    """Return the bans in the XML of a status as a partial configuration, if it has any."""
+    return _configurations(_bans_in(root), snapshot)
+
+
+def _bans_in(root: XmlElement) -> Iterator[_Ban]:
+    for ban in (root.find("bans") or root).findall("ban"):
+        name, resource, node = ban.get("id"), ban.get("resource"), ban.get("node")
+        is_for_promoted_role = "true" in (ban.get("promoted-only"), ban.get("master_only"))
+        if name and resource and node:
+            yield _Ban(name, resource, node, is_for_promoted_role, ban.get("weight"), ban.line)
+
+
+def _configurations(bans: Iterable[_Ban], snapshot: Snapshot) -> list[Configuration]:
+    running = {
+        base_name(name) for state in snapshot.resources if state.runs for name in (state.id, state.parent) if name
+    }
+    constraints = tuple(_constraint(ban, snapshot.file) for ban in bans if _is_plain_ban(ban, running))
+    return [Configuration(BANS_OF_STATUS, constraints=constraints)] if constraints else []
+
+
+def _is_plain_ban(ban: _Ban, running: set[str]) -> bool:
+    """Say whether an entry is a constraint that keeps its resource off the node.
+
+    crm_mon lists any negative score, even a mere preference.  It also lists the outcome of a rule, such as one on
+    connectivity, without the condition that would explain it.
+    """
+    if ban.id.startswith(_INFINITE_BAN_PREFIXES):
+        return True
+    if "-rule" in ban.id:
+        return False
+    return ban.score == _MINUS_INFINITY if ban.score else ban.resource not in running
+
+
+def _constraint(ban: _Ban, file: str) -> Constraint:
+    role = "role=Promoted " if ban.is_for_promoted_role else ""
+    text = f"location {ban.id} {ban.resource} {role}-inf: {ban.node}"
+    return Constraint(ban.id, "location", "-INFINITY", text, (ban.resource,), ban.node, Source(file, ban.line))
