@@ -95,10 +95,12 @@ def _labelled(data: ClusterData, command: Command) -> Command:
     nodes = sorted({node for resource, node in endangered_copies(data) if _lets_rejoin(data, command, resource, node)})
     if not nodes or command.effect == "powers off":
         return command
-    warning = Phrase(
+    warning: str = Phrase(
         "Go on only if the data on {nodes} is saved: it can be overwritten with that of the primary.",
         nodes=listed(nodes),
     )
+    if command.warning:
+        warning = command.warning if warning in command.warning else Phrase.joined([warning, command.warning])
     return Command(command.text, "destroys", command.node, warning)
 
 
