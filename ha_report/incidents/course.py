@@ -39,7 +39,6 @@ from ha_report.wording.times import time_formatter
 
 MAX_OTHER_COURSES = 20  # each may take runs of the scheduler
 _WAITS = (PhaseKind.NOWHERE_TO_RUN, PhaseKind.FENCING)  # which can last until somebody steps in
-_DONE_BY_PEOPLE = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCING_CONFIRMED)
 _NOTABLE_SHARE = 0.2  # of an outage; a quick operation that took less does not explain it
 _REPAIR_COMMAND = lazy_compile(r"\b(?:crm\w*|pcs|stonith_admin) .*\b(?:cleanup|refresh|confirm|C)\b")
 
@@ -97,7 +96,6 @@ def _course_of_outage(
         obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
         stranded=at(next((each.longest.begin_us for each in phases if each.kind is PhaseKind.NOWHERE_TO_RUN), None)),
         ended_by=_ending(data, incident, outage, phases) if outage.end else None,
-        is_unaided=PhaseKind.UNKNOWN not in weights_us and _ended_untouched(data, outage),
     )
 
 
@@ -126,12 +124,6 @@ def _earlier_wait(data: ClusterData, outage: ServiceOutage, phases: Sequence[Out
 
 def _is_notable(phase: OutagePhase, weight_us: int) -> bool:
     return phase.kind is PhaseKind.NOWHERE_TO_RUN or min(weight_us, likely_length_us(phase.length)) >= QUICK_RECOVERY
-
-
-def _ended_untouched(data: ClusterData, outage: ServiceOutage) -> bool:
-    if outage.end is None or outage.end.latest_us is None:
-        return False
-    return not facts_during(data, (order_of(outage.facts[0]), outage.end.latest_us), *_DONE_BY_PEOPLE)
 
 
 def _replication(data: ClusterData, incident: Incident) -> tuple[Statement, ...]:

@@ -36,14 +36,8 @@ class RecoveryCourse(NamedTuple):
     race: tuple[Statement, ...] = ()
     replication: tuple[Statement, ...] = ()  # whether SAP's replicas could take over
     ended_by: Statement | None = None  # None: the cluster ended it unaided, it is not over, or the files do not say
-    is_unaided: bool = False  # the logs explain all of it, and show no action of a person before it was over
 
     @property
     def is_quick(self) -> bool:
         """Whether it was too short for anybody to ask what took the time."""
         return sum(length.latest_us for _, length in self.phases if length.latest_us) < QUICK_RECOVERY
-
-    @property
-    def delays(self) -> list[Statement]:
-        """The reasons other than the obstacles."""
-        return [reason for reason in self.reasons if reason not in self.obstacles]

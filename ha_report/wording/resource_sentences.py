@@ -117,23 +117,6 @@ def _describe_outage(slots: Slots) -> Phrase:
     return Phrase("{resources} went down {when|}", **slots.words)
 
 
-def describe_total_downtime(slots: Slots) -> Phrase:
-    """Return the sentence on the total downtime; `slots.fact` is the last of the outages."""
-    if not (slots.length or slots.fact.lasts):
-        return Phrase("The records do not show the length of the outage of {resources}", **slots.words)
-    if slots.fact.occurrences > 1:
-        return Phrase(
-            "{what}, in {count} interruptions", what=_describe_outage(slots), count=f"{slots.fact.occurrences:,}"
-        )
-    if slots.fact.lasts and slots.length and not slots.since:
-        return Phrase.counted(
-            "{resources} has been down {length}", "{resources} have been down {length}", slots.number, **slots.words
-        )
-    if slots.fact.lasts:
-        return _describe_ongoing_outage(slots)
-    return _describe_outage(slots)
-
-
 def _describe_ongoing_outage(slots: Slots) -> Phrase:
     if slots.since:
         return Phrase.counted(

@@ -190,15 +190,16 @@ class Timeline(NamedTuple):
 
 
 class PostmortemBlock(NamedTuple):
-    """A paragraph, a quotation, a list or a table of the postmortem."""
+    """A paragraph, a list or a table of the postmortem, or a gap for people to fill in."""
 
-    kind: str  # "paragraph", "quotation", "list", "table"
-    rows: tuple[tuple[str, ...], ...]  # each has one text, except in a table, whose first row is its head
+    kind: str  # "paragraph", "list", "table", "gap"
+    # Each row has one text, except in a table, whose first row is its head, and in a gap: a label and a question.
+    rows: tuple[tuple[str, ...], ...]
     facts: tuple[tuple[str, ...], ...] = ()  # for each row, the ids of the facts that it states
 
 
 class Postmortem(NamedTuple):
-    """The account of an incident for people who do not run the cluster."""
+    """The draft of an account of an incident, for people who do not run the cluster."""
 
     title: str
     sections: tuple[tuple[str, tuple[PostmortemBlock, ...]], ...]  # each with its heading

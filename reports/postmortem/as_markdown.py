@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from reports.content.report_data import Postmortem, PostmortemBlock, Report
-from reports.markdown.escaping import code, header, row
+from reports.markdown.escaping import header, row
 from reports.markdown.finding import prose
 from reports.text.language import Language, language_of
 
@@ -27,7 +27,7 @@ def _lines(block: PostmortemBlock, say: Language) -> Iterator[str]:
     rows = [[prose(cell, say) for cell in cells] for cells in block.rows]
     if block.kind == "table":
         yield from (*header(rows[0]), *map(row, rows[1:]))
-    elif block.kind == "quotation":
-        yield "\n>\n".join(f"> {code(text)}" for (text,) in block.rows)
+    elif block.kind == "gap":
+        yield from (f"> **\\[{label}\\]** {question}" for label, question in rows)
     else:
         yield from (f"- {text}" if block.kind == "list" else text for (text,) in rows)

@@ -1,4 +1,4 @@
-"""The picture of an incident, under the headline and in the postmortem."""
+"""The picture of an incident, under the headline."""
 
 from dataclasses import replace
 from itertools import pairwise
@@ -10,7 +10,7 @@ from ha_report import demo
 from ha_report.reporting import report_on
 from reports.write_report import write_report
 from tests.browser.axe import AXE, RUN
-from tests.browser.pages import found, media, on_paper, opened, screen, seen, texts, unfold
+from tests.browser.pages import found, media, opened, screen, seen, texts
 from tests.support.cluster_data import data_of
 
 pytestmark = pytest.mark.browser
@@ -72,18 +72,6 @@ def test_a_phone_shows_the_headline_first_and_the_links_from_top_to_bottom(brows
     first, second, *_ = seen(browser, ".links li")
     assert bottom_of(first) < second.rect["y"]
     assert browser.execute_script("return document.documentElement.scrollWidth") <= 360
-
-
-def test_the_printed_postmortem_has_it_without_the_names_of_people(browser, addresses):
-    opened(browser, addresses["morning"])
-    labels = texts(browser, "#verdict .links .label")
-    assert "mweber" in texts(browser, "#verdict .account")[0]
-    unfold(browser)
-    on_paper(browser, "postmortem")
-    media(browser, kind="print")
-    [picture] = seen(browser, ".account")
-    assert texts(browser, ".postmortem .links .label") == labels
-    assert "mweber" not in picture.get_attribute("innerHTML")
 
 
 def test_markup_in_a_link_stays_text(browser, tmp_path):

@@ -228,7 +228,7 @@ def test_the_postmortem_is_printed_alone(no_scripts, pages, tmp_path):
     on_paper(no_scripts, "postmortem")
     text = text_of(printed(no_scripts, tmp_path, "A4"))
     assert text.startswith("Incident report")
-    assert "What remains" in text
+    assert "To be completed" in text
     assert "What happened" not in text
 
 

@@ -202,7 +202,7 @@ def test_a_constraint_that_left_no_node_for_a_while_is_an_incident(tmp_path):
     assert "r_0 had nowhere to run" in CliRunner().invoke(main, ["list", str(tmp_path)]).stdout
     CliRunner().invoke(main, ["analyze", str(tmp_path), "--incident", "1", "--logs", "none", "-o", str(report)])
     postmortem = (report / "postmortem.md").read_text()
-    assert "No server was allowed to run the service." in postmortem
+    assert "r_0 had nowhere to run" in postmortem
     assert "(at that time)" in postmortem
 
 

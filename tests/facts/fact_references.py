@@ -1,7 +1,6 @@
 """Checks that each sentence on what happened names its facts, and that these are in the report."""
 
 from ha_report.content.answer.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
-from ha_report.content.postmortem.build_postmortem import UNKNOWN_IMPACT, UNKNOWN_REPAIR
 from ha_report.results.finding import Aspect
 from reports.timeline.lane_members import with_members
 
@@ -20,22 +19,11 @@ def sentences_with_facts(report):
     for lane in with_members(report.timeline.lanes) if report.timeline else ():
         yield from (("timeline", mark.kind, mark.facts) for mark in lane.marks if mark.kind not in NO_FACTS)
         yield from ((f"bar of {lane.name}", bar.state, bar.facts) for bar in lane.bars if bar.state == "down")
-    yield from summary_of_postmortem(report)
-    for heading, blocks in report.postmortem.sections:
-        for block in blocks[:1] if heading not in ("Summary", "Cause") else ():
-            rows = list(zip(block.rows, block.facts, strict=True))[block.kind == "table" :]
-            yield from (
-                ("postmortem", row[-1], ids) for row, ids in rows if row[-1] not in (UNKNOWN_IMPACT, UNKNOWN_REPAIR)
-            )
-
-
-def summary_of_postmortem(report):
-    """Yield the Summary, unless it names no fact and the Impact has no outage: then it only repeats the headline."""
-    sections = dict(report.postmortem.sections)
-    impact = (name for block in sections.get("Impact", ()) for ids in block.facts for name in ids)
-    summary = sections["Summary"][0]
-    if summary.facts[0] or any(name.startswith("down-") for name in impact):
-        yield "summary", summary.rows[0][0], summary.facts[0]
+    tables = (block for _, blocks in report.postmortem.sections for block in blocks if block.kind == "table")
+    for table in tables:  # the rest of a postmortem is the state lines and the findings
+        yield from (
+            ("postmortem", " ".join(row), ids) for row, ids in zip(table.rows[1:], table.facts[1:], strict=True)
+        )
 
 
 def is_about_files(report, part):

@@ -8,7 +8,6 @@ from ha_report.commands.main import main
 from ha_report.content.postmortem.internal_details import without_user_names
 from ha_report.reading import read_cluster_data
 from ha_report.translation import Phrase
-from reports.content.report_data import PostmortemBlock
 from tests.masking.failed_unit import bundle
 from tests.masking.outputs import files_in, run
 
@@ -99,6 +98,6 @@ def test_a_postmortem_does_not_quote_sudo(tmp_path):
     session = "pam_unix(sudo:session): session opened for user root(uid=0) by ines(uid=1000)"
     row = record, Phrase("“{words}”", words=record), session
     with read_cluster_data([str(bundle(tmp_path, [], {}))], None, lambda _: None) as (data, _):
-        [block] = without_user_names(data, [PostmortemBlock("table", (row,))])
-    assert "ines" not in str(block)
-    assert "halt-shop" in block.rows[0][1]
+        texts = [without_user_names(data, text) for text in row]
+    assert "ines" not in str(texts)
+    assert "halt-shop" in texts[1]

@@ -265,11 +265,11 @@ def test_a_refused_takeover_does_not_pass_for_the_reason_why_the_primary_was_los
     files["crm_mon.txt"] = [status.replace("DC: node01", "DC: node02")]
     with data_of(write(tmp_path, files)) as data:
         text = render(build_report(data, findings_of(data), version="1"))
-    fault, obstacle = text.partition("## Cause\n\n")[2].split("\n\n")[:2]
+    fault, obstacle = text.partition("## Summary\n\n")[2].split("\n\n")[:2]
     assert "lost contact with node01" in fault
-    assert fault.endswith("The records do not establish the cause.")
+    assert "(cause not known" in fault
     assert "out of sync" not in fault
-    assert obstacle.startswith("What held the recovery up")
+    assert obstacle.startswith("- Still in the way")
     assert "out of sync" in obstacle
 
 

@@ -1,36 +1,68 @@
-"""Builds the paragraphs and lists of the postmortem, each with the ids of the facts that it states."""
+"""Builds the blocks of the postmortem, each row with the ids of the facts that it states."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
 from ha_report.translation import Phrase
-from ha_report.wording.statements import Statement
 from reports.content.report_data import PostmortemBlock
 
 MAX_ITEMS = 12
 
-
-def paragraph(sentences: Iterable[str | Statement]) -> tuple[PostmortemBlock, ...]:
-    """Return sentences as a paragraph; nothing if there are none."""
-    items = list(sentences)
-    text = Phrase.joined(dict.fromkeys(map(_text, items)))
-    facts = tuple(fact for sentence in items for fact in _fact_ids(sentence))
-    return (PostmortemBlock("paragraph", ((text,),), (facts,)),) if text else ()
+Blocks = tuple[PostmortemBlock, ...]  # empty if there is nothing to say
 
 
-def bullets(sentences: Iterable[str | Statement]) -> tuple[PostmortemBlock, ...]:
-    """Return sentences as a list, each once; a single one is a paragraph."""
-    items = list({_text(sentence): sentence for sentence in sentences}.values())
-    if len(items) <= 1:
-        return paragraph(items)
-    if rest := items[MAX_ITEMS:]:
-        more = Phrase("{count} more entries are omitted", count=f"{len(rest) + 1:,}")
-        items[MAX_ITEMS - 1 :] = [Statement(more, tuple(fact for item in rest for fact in _fact_ids(item)), ())]
-    return (PostmortemBlock("list", tuple((_text(item),) for item in items), tuple(map(_fact_ids, items))),)
+class Row(NamedTuple):
+    """A row of a table."""
+
+    cells: tuple[str, ...]
+    facts: tuple[str, ...]
 
 
-def _text(sentence: str | Statement) -> str:
-    return sentence.sentence if isinstance(sentence, Statement) else sentence
+class Item(NamedTuple):
+    """An item of a list."""
+
+    text: str
+    facts: tuple[str, ...] = ()
 
 
-def _fact_ids(sentence: str | Statement) -> tuple[str, ...]:
-    return sentence.facts if isinstance(sentence, Statement) else ()
+def paragraph(*sentences: str) -> Blocks:
+    """Return sentences as a paragraph."""
+    text = Phrase.joined(as_sentence(sentence) for sentence in sentences if sentence)
+    return (PostmortemBlock("paragraph", ((text,),), ((),)),) if text else ()
+
+
+def bullets(items: Iterable[Item]) -> Blocks:
+    """Return a list with each item once; a single one is a paragraph."""
+    shown = list({item.text: item for item in items}.values())
+    if len(shown) > MAX_ITEMS:
+        omitted = shown[MAX_ITEMS - 1 :]
+        more = Phrase("{count} more entries are omitted", count=f"{len(omitted):,}")
+        shown[MAX_ITEMS - 1 :] = [Item(more, tuple(fact for item in omitted for fact in item.facts))]
+    if not shown:
+        return ()
+    rows = tuple((as_sentence(item.text),) for item in shown)
+    return (PostmortemBlock("list" if len(rows) > 1 else "paragraph", rows, tuple(item.facts for item in shown)),)
+
+
+def table(head: tuple[str, ...], rows: Sequence[Row]) -> Blocks:
+    """Return a table, if it has rows."""
+    if not rows:
+        return ()
+    return (PostmortemBlock("table", (head, *(row.cells for row in rows)), ((), *(row.facts for row in rows))),)
+
+
+def gap(question: str) -> Blocks:
+    """Return a marked place for what only people know."""
+    return (PostmortemBlock("gap", ((Phrase("To be completed"), question),), ((),)),)
+
+
+def labelled(label: str, text: str) -> str:
+    """Return a text after its label."""
+    return Phrase("{label}: {text}", label=label, text=text)
+
+
+def as_sentence(text: str) -> str:
+    """Return a text with a full stop."""
+    if text.endswith((".", "!", "?")):
+        return text
+    return Phrase("{sentence}.", sentence=text)

@@ -1,37 +1,38 @@
-"""Rewords texts for readers outside the team: no user names or source code locations."""
+"""Rewords texts for readers outside the team: without the names of people."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 
 from ha_report.cluster.changes.all_changes import changes_of
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.translation import Phrase, with_words
-from reports.content.report_data import PostmortemBlock
 
 _SYSTEM_ACCOUNTS = {"root", "hacluster"}  # programs use them, too
 _SUDO_RECORD = lazy_compile(r"\S : (?:[^;]{1,80} ; )?(?:HOST|TTY|PWD|USER)=|pam_\w+\(sudo(?:-i)?:")
 _SUDO_PROGRAM = lazy_compile(r"; COMMAND=(?:\S*/)?([^\s/…]+)(?!\S| …)")
-_SOURCE_LOCATION = lazy_compile(r"^[\w./-]{1,200}\.c:\d+: (?:error:[0-9A-F]{8}:)?")
+_HOME = lazy_compile(r"(?<=/home/)[\w.@-]+")
 
 
-def without_user_names(data: ClusterData, blocks: Iterable[PostmortemBlock]) -> tuple[PostmortemBlock, ...]:
-    """Return `blocks` with personal user names replaced by "an administrator"."""
+def without_user_names(data: ClusterData, text: str) -> str:
+    """Return a text with "an administrator" for each person who acted, and without their names in paths."""
+    accounts = _personal_accounts(data)
+
+    def impersonal(word: str) -> str:
+        word = _without_sudo_line(word)
+        if "/home/" not in word:
+            return word
+        return _HOME.sub(lambda name: "…" if name[0] in accounts else name[0], word)
+
+    return _replace_user_names(with_words(text, impersonal), accounts, is_first=True)
+
+
+@per_cluster
+def _personal_accounts(data: ClusterData) -> frozenset[str]:
     accounts = {change.user for change in changes_of(data) if change.user}
     accounts |= {entry.user for node in known_nodes(data) for entry in system_of(data, node).sudo_commands}
-    accounts -= _SYSTEM_ACCOUNTS
-    return tuple(
-        block._replace(
-            rows=tuple(
-                tuple(
-                    _replace_user_names(with_words(cell, _without_sudo_line), accounts, is_first=True) for cell in row
-                )
-                for row in block.rows
-            )
-        )
-        for block in blocks
-    )
+    return frozenset(accounts - _SYSTEM_ACCOUNTS)
 
 
 def _without_sudo_line(text: str) -> str:
@@ -64,8 +65,3 @@ def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool)
     if text.plural is None or text.number is None:
         return Phrase(text.template, **words)
     return Phrase.counted(text.template, text.plural, text.number, **words)
-
-
-def without_source_location(message: str) -> str:
-    """Return a message without the source file and the error number with which it begins."""
-    return _SOURCE_LOCATION.sub("", message)

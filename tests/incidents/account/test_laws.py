@@ -15,7 +15,7 @@ from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import total_length
 from ha_report.times import microseconds
 from ha_report.wording.times import for_how_long
-from reports.postmortem.as_markdown import render
+from reports.incident_list.entry_texts import downtime_text
 from tests.support.all_cases import FOLDERS, OWN, Diagnosed, each_case
 from tests.support.cluster_data import data_of
 from tests.support.known_failures import listed_in
@@ -93,14 +93,13 @@ def figure(case):
     entry = report.main_incident
     if entry and entry.downtimes and not entry.lasts:
         length = for_how_long(entry.downtimes[0][1])
-        lines = [*(line.full_text for line in report.state_lines), *render(report).splitlines()]
-        for line in lines:
-            if (
-                ("Was down" in line or "was interrupted for" in line)
-                and "planned stop" not in line
-                and length not in line
-            ):
+        for line in (line.full_text for line in report.state_lines):
+            if "Was down" in line and "planned stop" not in line and length not in line:
                 yield f"{line!r}, but the list has {length!r}"
+    if entry and entry.downtimes:
+        row = dict(report.postmortem.sections)["Impact"][0].rows[1]
+        if row != (entry.downtimes[0][0], downtime_text(entry)):
+            yield f"the postmortem has {row}, but the list has {downtime_text(entry)!r}"
 
 
 def unseen(case):

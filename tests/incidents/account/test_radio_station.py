@@ -1,5 +1,6 @@
 """The accounts of incidents in a lab's radio station agree with the truth.md of each."""
 
+import json
 import re
 from functools import cache
 from pathlib import Path
@@ -30,6 +31,15 @@ def section(case, heading, incident=1):
     return documents(case, incident)["postmortem"].split(f"## {heading}")[1].partition("\n## ")[0]
 
 
+def listed(case, incident=1):
+    return json.loads(run("list", case, "--format", "json"))["incidents"][incident - 1]
+
+
+def role_of(words, case):
+    [role] = [link["role"] for link in listed(case)["account"] if words in link["text"]]
+    return role
+
+
 def only_line(text, words):
     [line] = [line for line in text.splitlines() if words in line]
     return line
@@ -39,36 +49,27 @@ def test_what_ended_an_outage_lies_after_its_last_failed_start():
     timeline = section("spool-and-ban", "Timeline")
     assert "allowed g_onair on node02" in only_line(timeline, "let the service start")
     assert "12:59:04" in only_line(timeline, "--cleanup")
-    assert "banned" in section("spool-and-ban", "Summary")
-    assert "/var/lib/playout is full" in section("spool-and-ban", "Cause")
+    assert "g_onair was banned from node02" in timeline
+    assert "/var/lib/playout is full" in section("spool-and-ban", "Summary")
 
 
 def test_the_wait_before_an_operation_is_no_part_of_its_duration():
-    [seconds] = re.findall(r"stop operation of \w+ took ([\d.]+) s", section("forgot-maintenance", "Recovery", 2))
+    [seconds] = re.findall(r"stop operation of \w+ took ([\d.]+) s", str(listed("forgot-maintenance", 2)))
     assert float(seconds) == pytest.approx(3, abs=0.2)
 
 
 def test_a_quick_operation_does_not_explain_a_long_outage():
-    recovery = section("spool-and-ban", "Recovery", 1)
-    assert "spent stopping" in recovery
-    assert "stop operation" not in recovery
-
-
-def test_the_phases_of_a_repeated_failure_are_those_of_one_interruption():
-    assert re.search(r"longest interruption .* until it was noticed", section("stale-failcount", "Recovery"))
+    incident = str(listed("spool-and-ban"))
+    assert "'stopping'" in incident
+    assert "stop operation" not in incident
 
 
 def test_maintenance_mode_hides_a_crash_from_the_cluster_but_not_from_the_report():
     case = "forgot-maintenance"
-    assert "Obstacle" in only_line(section(case, "Timeline"), "out of maintenance mode")
-    assert "maintenance mode" in section(case, "Summary")
-    assert "automatically" not in section(case, "Summary")
-    assert "checked every" not in section(case, "Recovery")
-    assert "SIGSEGV" in section(case, "Cause")
-
-
-def test_a_stop_by_hand_has_its_own_measure():
-    assert "by hand" in section("forgot-maintenance", "To prevent a repeat", 2)
+    assert role_of("out of maintenance mode", case) == "obstacle"
+    assert "out of maintenance mode" in section(case, "Timeline")
+    assert "checked every" not in str(listed(case))
+    assert "SIGSEGV" in section(case, "Summary")
 
 
 def test_a_move_belongs_to_the_standby_and_not_to_the_reboot_after_it():
@@ -83,20 +84,20 @@ def test_the_total_of_a_sole_incident_is_its_downtime(case):
 
 def test_a_failed_fencing_is_told_with_its_cause_its_repair_and_what_it_leaves():
     case = "bmc-dead"
-    assert re.search(r"fencing.*node01 is still out", section(case, "Summary"))
-    assert "login" in section(case, "Cause")
-    assert "Repair" in only_line(section(case, "Timeline"), "stonith_admin --confirm")
-    assert "Aftermath" in only_line(section(case, "Timeline"), "fence failed to start")
-    assert "next fencing may fail" in section(case, "What remains")
+    assert "Node down: node01" in section(case, "Summary")
+    assert "login" in only_line(section(case, "Timeline"), "fencing of node01 failed")
+    assert role_of("stonith_admin --confirm", case) == "repair"
+    assert role_of("fence failed to start", case) == "aftermath"
+    assert "Fencing may not work" in section(case, "Last known state")
+    assert "Note: the files of node01 are missing" in section(case, "Last known state")
     assert set(re.findall(r"fenc.*node01.* (\d) times", documents(case, 1)["report"])) == {"4"}
 
 
 def test_a_loss_of_quorum_is_told_once_with_what_people_did():
     timeline = section("quorum", "Timeline")
     assert only_line(timeline, "lost quorum").count("13:03:37") == 1
-    assert "Obstacle" in only_line(timeline, "systemctl stop")
-    assert "Repair" in only_line(timeline, "systemctl start")
-    assert "quorum" in only_line(section("quorum", "Cause"), "g_onair")
+    assert "and stopped encoder" in only_line(timeline, "lost quorum")
+    assert (role_of("systemctl stop", "quorum"), role_of("systemctl start", "quorum")) == ("obstacle", "repair")
 
 
 def test_failed_starts_do_not_split_the_bar_of_an_outage_which_reaches_the_recovery():
@@ -104,9 +105,9 @@ def test_failed_starts_do_not_split_the_bar_of_an_outage_which_reaches_the_recov
     assert bars == [("12:58:47", "12:59:24")]
 
 
-def test_a_clean_up_that_did_not_help_says_so_and_the_cause_remains():
+def test_a_clean_up_that_did_not_help_says_so_and_the_ban_remains():
     assert "failed again" in only_line(section("spool-and-ban", "Timeline"), "--cleanup")
-    assert "yet to be corrected" in section("spool-and-ban", "What remains")
+    assert "playout is banned from node01" in section("spool-and-ban", "Last known state")
 
 
 def test_an_outage_that_may_have_begun_just_before_the_logs_has_one_figure():
@@ -124,12 +125,7 @@ def test_a_service_whose_parts_took_detours_comes_back_as_one():
 
 def test_an_outage_that_began_long_after_the_fault_is_dated_by_its_end():
     assert "until 13:07:36" in only_line(run("show", "wrong-link"), "Was down")
-    assert "until 13:07:36" in section("wrong-link", "Impact")
-
-
-def test_clients_may_have_lost_a_node_that_was_cut_off_before_its_services_stopped():
-    assert "13:07:03" in only_line(section("wrong-link", "Impact"), "clients")
-    assert "clients" not in section("latent-typo", "Impact")
+    assert "until 13:07:36" in section("wrong-link", "Summary")
 
 
 def test_the_postmortem_dates_an_incident_as_the_list_does():
@@ -140,14 +136,11 @@ def test_the_postmortem_dates_an_incident_as_the_list_does():
 def test_the_postmortem_says_that_there_are_other_incidents_and_what_still_holds_this_one_up():
     summary = section("stale-failcount", "Summary", 2)
     assert "2 incidents" in summary
-    assert "is held up" in summary
-
-
-@pytest.mark.parametrize(("case", "measure"), [("drain-hangs", "encoder stops"), ("quorum", "taking a server out")])
-def test_a_hung_stop_and_a_missing_spare_have_measures(case, measure):
-    assert measure in section(case, "To prevent a repeat")
+    assert "node02 is in standby" in summary
 
 
 def test_the_postmortem_of_a_healthy_period_has_the_planned_interruptions(tmp_path):
     run("analyze", "planned-reboot", "-o", str(tmp_path))
-    assert "2 interruptions" in (tmp_path / "postmortem.md").read_text().partition("## Planned work")[2]
+    summary, planned = (tmp_path / "postmortem.md").read_text().split("## Planned work")
+    assert "Interrupted on request: g_onair, twice" in summary
+    assert "An administrator put node01 in standby" in planned

@@ -27,7 +27,7 @@ def test_an_outage_in_which_nothing_failed_is_the_headline():
     assert (report.answer.incident, report.headline.is_healthy) == (1, False)
     assert all(word in report.headline.sentence for word in ("quorum", "node02", "node03"))
     assert [link.node for link in report.main_incident.account if link.is_decisive] == ["node03"]
-    assert "do not establish" not in render(report)
+    assert "cause not known" not in render(report)
 
 
 def test_a_doubt_without_a_finding_does_not_hide_that_outage():

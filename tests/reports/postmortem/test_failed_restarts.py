@@ -12,7 +12,7 @@ from ha_report.translation import Phrase
 from ha_report.wording.statements import describe_end
 from reports.findings.labelled_parts import short_title
 from reports.postmortem.as_markdown import render
-from tests.reports.postmortem.web_cluster import CONFIGURATION, line, report_of, result
+from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
 
 ROLE = "resources/primitive[@id='web']/meta_attributes[@id='web-meta_attributes']/nvpair[@id='web-meta_attributes-target-role']"
 PE_INPUT = """<cib epoch="{epoch}" num_updates="0" admin_epoch="0" execution-date="{time}"><configuration><crm_config>
@@ -35,12 +35,8 @@ def set_role(clock, epoch, value):
     return "".join(line(clock, "node01", text, "based") for text in texts)
 
 
-def logged(clock, program, text):
-    return f"2026-11-23T02:{clock}.000000+00:00 node01 {program}[7]: {text}\n"
-
-
 def sudo(clock, command):
-    return logged(clock, "sudo", f"mira : PWD=/ ; USER=root ; COMMAND=/usr/bin/{command}")
+    return logged(clock, "node01", "sudo", f"mira : PWD=/ ; USER=root ; COMMAND=/usr/bin/{command}")
 
 
 def failed_start(clock, node):
@@ -61,10 +57,10 @@ CRASH = result("10:00", "monitor", "node01", "not running"), result("10:01", "st
 
 @pytest.fixture
 def source(tmp_path):
-    def write(*lines, configuration=CONFIGURATION):
+    def write(*lines):
         probe = result("00:00", "probe", "node02", "not running")
         (tmp_path / "messages").write_text("".join([probe, result("00:00", "start", "node01"), *lines]))
-        (tmp_path / "crm_configure.txt").write_text(configuration)
+        (tmp_path / "crm_configure.txt").write_text(CONFIGURATION)
         return tmp_path
 
     return write
@@ -75,9 +71,8 @@ def test_reports_count_from_the_planned_stop_and_the_list_keeps_it_apart(source)
     shown, postmortem = " ".join(run("show", path).stdout.split()), render(report_of(path))
     assert "Was down: web, for 60 s (including a planned stop) around 02:10:00" in shown
     assert "40 s" not in shown
-    assert "Service was interrupted for 60 s (including a planned stop)" in postmortem
-    assert "web was down for 60 s" in postmortem
-    assert "stopped as planned at 02:10:00; the downtime from 02:10:20 on" in postmortem
+    assert "Was down: web, for 60 s (including a planned stop)" in postmortem
+    assert "| Service | Downtime without the planned stop |\n| --- | --- |\n| web | 40 s |" in postmortem
     [total] = json.loads(run("list", path, "--format", "json").stdout)["services"]
     assert (total["planned_seconds"]["most"], total["seconds"]["most"]) == (20, 40)
 
@@ -101,26 +96,18 @@ def test_the_downtime_in_maintenance_mode_is_not_known(source):
     assert "not known" in totals
 
 
-def test_the_outage_of_an_enqueue_replica_interrupts_no_service(source):
-    instances = CONFIGURATION.replace("Dummy", "SAPInstance params InstanceName=HA1_ERS10_er")
-    instances += "primitive ascs ocf:heartbeat:SAPInstance params InstanceName=HA1_ASCS00_as\n"
-    text = render(report_of(source(*REPAIRED, configuration=instances)))
-    assert "The replication of SAP's locks was interrupted" in text
-
-
-def test_what_kept_the_service_down_follows_the_first_cause_with_the_command_before_it(source):
+def test_what_kept_the_service_down_follows_the_first_cause(source):
     path = source(
-        sudo("09:00", "rm /srv/ledger"),
-        logged("10:00", "Dummy(web)", "ERROR: Setup problem: couldn't find command: wget"),
+        logged("10:00", "node01", "Dummy(web)", "ERROR: Setup problem: couldn't find command: wget"),
         result("10:00", "monitor", "node01", "not installed"),
         result("10:01", "stop", "node01"),
         line("10:18", "node01", "Requesting local execution of start operation for web on node01"),
-        logged("10:20", "Dummy(web)", "ERROR: cannot load the tariff: its checksum is wrong"),
+        logged("10:20", "node01", "Dummy(web)", "ERROR: cannot load the tariff: its checksum is wrong"),
         failed_start("10:20", "node01"),
     )
-    row, cause = run("list", path).stdout, render(report_of(path)).partition("## Cause")[2]
+    row, postmortem = run("list", path).stdout, render(report_of(path))
     assert row.index("wget") < row.index("; then") < row.index("checksum")
-    assert cause.index("wget") < cause.index("checksum") < cause.index("rm /srv/ledger")
+    assert postmortem.index("wget") < postmortem.index("checksum")
 
 
 def test_a_clean_up_and_its_command_are_one_repair(source):
@@ -146,3 +133,17 @@ def test_a_row_keeps_the_error_in_the_middle_of_a_message(error):
 )
 def test_only_a_constraint_ends_as_a_ban(how, said):
     assert describe_end([Fact(FactKind.BANNED, at(1), at(2), "web", "node01", how=how)]).text.startswith(said)
+
+
+def test_a_quiet_period_names_its_latest_planned_work_and_has_no_gap(source):
+    lines = []
+    for number in range(8):
+        minute, epoch = 10 + 7 * number, 5 + 2 * number
+        lines += [set_role(f"{minute}:00", epoch, "Stopped"), result(f"{minute}:01", "stop", "node01")]
+        lines += [set_role(f"{minute}:10", epoch + 1, "Started"), result(f"{minute}:11", "start", "node01")]
+    text = render(report_of(source(*lines)))
+    summary, planned = text.split("## Planned work")
+    assert "Interrupted on request: web, 8 times" in summary
+    assert ("| 02:10:01 |" in planned, "| 02:59:01 |" in planned) == (False, True)
+    assert "These are the latest 6 of 8." in planned
+    assert "To be completed" not in text

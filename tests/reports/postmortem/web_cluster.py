@@ -13,8 +13,12 @@ property cib-bootstrap-options: stonith-enabled=false cluster-name=shop
 """
 
 
+def logged(clock, node, program, text):
+    return f"2026-11-23T02:{clock}.000000+00:00 {node} {program}[9]: {text}\n"
+
+
 def line(clock, node, text, program="controld"):
-    return f"2026-11-23T02:{clock}.000000+00:00 {node} pacemaker-{program}[9]:  notice: {text}\n"
+    return logged(clock, node, f"pacemaker-{program}", f" notice: {text}")
 
 
 def result(clock, operation, node, outcome="ok"):

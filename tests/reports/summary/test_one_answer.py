@@ -5,6 +5,7 @@ import re
 
 import pytest
 
+from ha_report.content.postmortem.internal_details import without_user_names
 from ha_report.history.last_state import is_down_now
 from reports.exports import verdict_json
 from reports.findings.labelled_parts import short_title
@@ -27,9 +28,9 @@ def squeezed(*lines):
     return re.sub(r"\s", "", "".join(lines))
 
 
-def one_fault(report):
+def one_fault(case):
     """All outputs name the fault of the incident's account."""
-    report = report.in_local_time
+    report = case.report.in_local_time
     for each in (report, *map(report.on_tab, report.tabs)):
         entry, sentence = each.main_incident, each.headline.sentence
         if entry is None:
@@ -50,15 +51,10 @@ def one_fault(report):
     yield from (f"{name} lacks the headline" for name, lines in outputs.items() if start not in squeezed(*lines))
     if f"# {prose(sentence, ENGLISH)}" not in ticket.render(report):
         yield "report.md lacks the headline"
-    if not names_fault(report, as_markdown.render(report)):
-        yield "the postmortem lacks the headline"
-
-
-def names_fault(report, postmortem):
-    """The postmortem has all words of the headline that are no names, as it leaves out those of people."""
-    words = re.findall(r"\b[a-z]{4,}\b", getattr(report.headline.sentence, "template", None) or "")
-    literal = [word for word in words if f"{{{word}" not in report.headline.sentence.template]
-    return all(word in postmortem for word in literal)
+    for each in (report, *report.tabs):
+        opening = f"## Summary\n\n{prose(without_user_names(case.data, each.answer.headline.sentence), ENGLISH)}"
+        if opening not in as_markdown.text_of(each.postmortem, ENGLISH):
+            yield f"the postmortem of incident {each.answer.incident} does not open with the headline"
 
 
 def way_back(case):
@@ -80,7 +76,7 @@ def way_back(case):
 @each_case(dict.fromkeys([*OWN, *FOLDERS]))
 def test_all_outputs_name_one_fault_and_the_screen_has_the_way_back(case):
     if case.data:
-        assert [*one_fault(case.report), *way_back(case)] == []
+        assert [*one_fault(case), *way_back(case)] == []
 
 
 @pytest.mark.sweeps
@@ -88,4 +84,4 @@ def test_all_outputs_name_one_fault_and_the_screen_has_the_way_back(case):
 def test_both_laws_hold_on_the_bundles_from_the_lab(folder):
     with data_of(folder) as data:
         case = Diagnosed(folder, data)
-        assert [*one_fault(case.report), *way_back(case)] == []
+        assert [*one_fault(case), *way_back(case)] == []
