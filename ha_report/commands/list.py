@@ -15,8 +15,10 @@ from ha_report.commands.progress import progress_bar
 from ha_report.content.incident_list.availability import availability_of
 from ha_report.content.incident_list.entries import incident_entries, planned_entries
 from ha_report.content.replication import gap_entries
+from ha_report.copies.gaps import gaps_in_window, repaired_us
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import FactKind
 from ha_report.incidents.before_the_logs import is_bygone
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.incidents.unseen_time import covered_period
@@ -87,12 +89,8 @@ def list(  # noqa: A001 - a command is found by its name
 
 def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
     findings = findings_of(data)
-    notes = [
-        Phrase("{label}: {text}", label=Phrase("Also found"), text=finding.title)
-        for finding in findings_by_number(data, findings).get(None, ())
-        if finding.severity == "error" or finding.claim.topic is Topic.MISSING_DATA
-        if not (finding.claim.repeats_caveat or _is_bygone(data, finding))
-    ]
+    others = [each for each in findings_by_number(data, findings).get(None, ()) if _deserves_note(data, each)]
+    notes = [Phrase("{label}: {text}", label=Phrase("Also found"), text=finding.title) for finding in others]
     period, services = covered_period(data, asked), None
     try:
         services = availability_of(data, period) if period else None
@@ -106,9 +104,17 @@ def _listing(data: ClusterData, asked: Window) -> list_output.IncidentList:
         services=services,
         is_short_period=period is not None and period[1] - period[0] < SHORTEST_AVAILABILITY_PERIOD,
         replication_gaps=tuple(gap_entries(data, findings)),
+        repairs_us=tuple(repaired_us(data, gap) for gap in gaps_in_window(data)),
+        has_other_trouble=any(finding.claim.topic is not Topic.MISSING_DATA for finding in others),
         notes=(*data.caveats, *notes),
     )
 
 
-def _is_bygone(data: ClusterData, finding: Finding) -> bool:
-    return is_bygone(data, [fact_with_id(data, fact_id) for fact_id in finding.claim.facts])
+def _deserves_note(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a finding outside all incidents is an error, harms a running service, or is a gap in the files."""
+    facts = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
+    if finding.claim.repeats_caveat or is_bygone(data, facts):
+        return False
+    is_freeze = any(fact_with_id(data, fact_id).kind is FactKind.STALLED for fact_id in finding.claim.stated)
+    is_trouble = finding.severity == "error" or finding.claim.is_live_warning or is_freeze
+    return is_trouble or finding.claim.topic is Topic.MISSING_DATA

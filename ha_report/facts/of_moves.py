@@ -71,7 +71,8 @@ def _move_or_restart_fact(
     if source != target:
         return fact._replace(others=(source,), how="started" if is_fully_logged else "found")
     has_failed = before.ended_by is not None and before.ended_by.cause == PeriodCause.FAILURE
-    if is_fully_logged and (has_failed or not is_clone):
+    may_have_run_elsewhere = gap is not None and gap.kind is FactKind.UNSEEN and gap.how == PeriodCause.REQUEST.value
+    if is_fully_logged and (has_failed or not (is_clone or may_have_run_elsewhere)):
         return fact._replace(kind=FactKind.RESTARTED)
     return None
 

@@ -11,13 +11,15 @@ from ha_report.facts.all_facts import fact_with_id, facts_during, facts_followin
 from ha_report.facts.effects import FENCING_RESULTS, INTENDED_DOWNTIME, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
-from ha_report.history.time_bounds import Bounds, first_of, within
+from ha_report.history.absences import Onset
+from ha_report.history.model import PeriodCause
+from ha_report.history.time_bounds import Bounds, first_of, last_of, within
 from ha_report.history.transitions import decision_to_stop
-from ha_report.incidents.before_the_logs import is_before_logs, is_bygone
+from ha_report.incidents.before_the_logs import is_before_logs, is_bygone, split_at_crash
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.linked_sets import representatives
-from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
+from ha_report.incidents.model import Incident, ServiceOutage, is_deletion, likely_length_us
 from ha_report.incidents.outage_phases import phases_of
 from ha_report.incidents.planned_work import (
     first_shutdowns,
@@ -103,10 +105,13 @@ def _groups(data: ClusterData) -> list[list[TroublePiece]]:
         *_links_by_retry(data, pieces),
         *_links_by_record(data, pieces),
         *_links_by_time(data, pieces),
+        *_links_by_common_loss(data, pieces),
     ]
     groups = grouped(positions, representatives(positions, links).get).values()
     firsts = representatives(positions, [*links, *_links_by_rebalancing(data, pieces, groups)])
-    return [[pieces[position] for position in group] for group in grouped(positions, firsts.get).values()]
+    joined = ([pieces[position] for position in group] for group in grouped(positions, firsts.get).values())
+    parts = (part for group in joined for part in split_at_crash(data, group))
+    return sorted(parts, key=lambda group: group[0].begin_us)
 
 
 def _links_by_rebalancing(
@@ -167,6 +172,21 @@ def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
                 yield holders.setdefault(fact.follows, position), position
             elif fact.follows is None and (decision := decision_to_strand(data, fact)) and decision.aborts:
                 yield holders.setdefault(decision.aborts[0], position), position
+
+
+def _links_by_common_loss(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
+    """Link the outages on a node that went down to the nodes that it found missing when it was back."""
+    missing = [position for position, piece in enumerate(pieces) if piece.trouble and _was_never_seen(piece.trouble)]
+    for position, piece in enumerate(pieces if missing else ()):
+        first = piece.outage.facts[0] if piece.outage else None
+        if first is None or first.how != PeriodCause.LOST_NODE.value or first.follows is None:
+            continue
+        back_us = fact_with_id(data, first.follows).span[1]
+        yield from ((other, position) for other in missing if 0 <= pieces[other].begin_us - back_us <= SETTLED)
+
+
+def _was_never_seen(trouble: Fact) -> bool:
+    return trouble.kind is FactKind.ABSENT and trouble.how == Onset.UNKNOWN.value and not trouble.begin.earliest_us
 
 
 def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
@@ -296,7 +316,7 @@ def _waits_for_node(data: ClusterData, work: Incident, outage: ServiceOutage) ->
 
 def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | None, request: Fact | None) -> Incident:
     troubles = sorted((piece.trouble for piece in group if piece.trouble), key=_cause_first)
-    outages = tuple(piece.outage for piece in group if piece.outage)
+    outages = tuple(piece.outage for piece in group if piece.outage and not is_deletion(piece.shared[0]))
     facts = {fact.id: fact for piece in group for fact in piece.shared}
     if number and not troubles:  # orderly shutdowns may have cost the remaining nodes their quorum
         losses = dict.fromkeys(fact.follows for fact in facts.values() if fact.how == "no quorum")
@@ -328,5 +348,5 @@ def _cause_first(trouble: Fact) -> tuple[int, int]:
 
 def _begin(group: Iterable[TroublePiece]) -> Bounds:
     dated = [piece for piece in group if piece.begin_us != END_OF_TIME]
-    known_by_us = first_of(*((piece.trouble or piece.shared[0]).time_us for piece in dated))
+    known_by_us = first_of(*(last_of(piece.begin_us, (piece.trouble or piece.shared[0]).time_us) for piece in dated))
     return within(first_of(*(piece.begin_us for piece in dated)), known_by_us)

@@ -8,7 +8,11 @@ from ha_report.cluster.time_tolerances import CLUSTER_AFTER_BOOT, ROUNDING
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.absences import Onset
 from ha_report.history.unobserved_runs import gathered_since_us
+from ha_report.incidents.trouble_pieces import TroublePiece
+
+_CRASHES = (Onset.ABRUPT, Onset.LOST, Onset.PANIC, Onset.WATCHDOG)
 
 
 def is_before_logs(data: ClusterData, time_us: int | None) -> bool:
@@ -23,6 +27,28 @@ def is_bygone(data: ClusterData, troubles: Sequence[Fact]) -> bool:
         return False
     effects = with_effects(data, troubles)
     return not any(_reaches_logs(data, fact) or _led_to_logged_boot(data, fact) for fact in effects)
+
+
+def split_at_crash(data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
+    """Separate failures from before the logs from a crash in the logs, with which they only share an outage."""
+    troubles = [piece.trouble for piece in group if piece.trouble]
+    old = [fact for fact in troubles if fact.kind is FactKind.FAILED and is_before_logs(data, fact.time_us)]
+    crash = min((fact for fact in troubles if fact not in old), key=order_of, default=None) if old else None
+    if crash is None or not _is_crash(crash) or crash in with_effects(data, old):
+        return [group]
+    crash_us = order_of(crash)
+    earlier: list[TroublePiece] = []
+    later: list[TroublePiece] = []
+    for piece in group:
+        if piece.trouble in old or (piece.outage and piece.end_us < crash.span[0]):
+            earlier.append(piece)
+        else:
+            later.append(piece._replace(begin_us=max(piece.begin_us, crash_us)) if piece.outage else piece)
+    return [earlier, sorted(later, key=lambda piece: (piece.begin_us, piece.trouble is None))]
+
+
+def _is_crash(trouble: Fact) -> bool:
+    return trouble.kind is FactKind.ABSENT and trouble.time_us is not None and Onset(trouble.how) in _CRASHES
 
 
 def _reaches_logs(data: ClusterData, fact: Fact) -> bool:

@@ -68,6 +68,11 @@ class Incident(NamedTuple):
         return total_length(outage.elapsed for outage in self.outages if outage.service == service)
 
 
+def is_deletion(outage: Fact) -> bool:
+    """Say whether a resource was deleted for good.  What no longer exists has no downtime."""
+    return outage.how == "removed" and outage.lasts
+
+
 def total_length(lengths: Iterable[Bounds]) -> Bounds:
     """Add up lengths.  The sum has an upper bound only if each of them has."""
     least_us, most_us, is_bounded = 0, 0, True

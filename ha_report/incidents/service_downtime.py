@@ -16,26 +16,27 @@ from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.history.model import PeriodCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, first_of, within
+from ha_report.history.transitions import origin_of
 from ha_report.history.unobserved_runs import is_observed
 from ha_report.incidents.client_services import service_of
-from ha_report.incidents.model import Incident, ServiceOutage, total_length
-from ha_report.incidents.trouble_pieces import onset_us
+from ha_report.incidents.model import Incident, ServiceOutage, is_deletion, total_length
+from ha_report.incidents.trouble_pieces import much_later_loss, onset_us
+from ha_report.incidents.unproven_recoveries import with_unproven_recoveries
 from ha_report.placement.intended_stops import stopped_as_configured
 
 
 @per_cluster
 def service_outages(data: ClusterData) -> list[ServiceOutage]:
     """Return the outages of all services in order of time.  A part that is disabled hides no outage of the others."""
-    by_service: dict[tuple[str, bool], list[Fact]] = {}
+    by_service: dict[tuple[str, bool, bool], list[Fact]] = {}
     for fact in facts_of(data, *OUTAGES):
         service = fact.resource and service_of(data, fact.resource)
         if service and _interrupts_service(data, fact) and not _is_counted_as_unpromoted(data, fact):
-            by_service.setdefault((service.name, fact.how in INTENDED_DOWNTIME), []).append(fact)
-    outages = (
-        _service_outage(data, name, joined, spanning_outage(joined))
-        for (name, _), facts in by_service.items()
-        for joined in _joined(interruptions(facts))
-    )
+            by_service.setdefault((service.name, fact.how in INTENDED_DOWNTIME, is_deletion(fact)), []).append(fact)
+    outages: list[ServiceOutage] = []
+    for (name, *_), facts in by_service.items():
+        own = [_service_outage(data, name, part, spanning_outage(part)) for part in _joined(interruptions(facts))]
+        outages += with_unproven_recoveries(data, own)
     return sorted(outages, key=lambda outage: order_of(outage.facts[0]))
 
 
@@ -112,9 +113,9 @@ def _service_outage(data: ClusterData, service: str, facts: Sequence[Fact], whol
     if whole.begin.earliest_us is None and whole.node is None and whole.follows:
         whole = whole._replace(begin=Bounds(_created_us(data, whole), whole.begin.latest_us))
     counted = [since_failed_check(data, fact) for fact in facts]
-    if lost_since := _loss_after_last_record(data, facts):
+    if lost_since := _loss_after_last_record(data, facts) or _loss_after_unseen_run(data, facts[0]):
         counted[0], whole = counted[0]._replace(begin=lost_since), whole._replace(begin=lost_since)
-    if dead_since := _local_instance_failure(data, facts):
+    if dead_since := _failure_without_outage(data, facts):
         counted[0], whole = counted[0]._replace(begin=dead_since), whole._replace(begin=dead_since)
     begin = within(
         whole.begin.earliest_us, first_of(whole.begin.latest_us, *(fact.begin.latest_us for fact in counted))
@@ -148,19 +149,31 @@ def _loss_after_last_record(data: ClusterData, facts: Sequence[Fact]) -> Bounds 
     return lost.begin if is_same_loss and order_of(first) < logs_begin_us <= lost.span[0] else None
 
 
-def _local_instance_failure(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
-    """Return when the instance behind an address failed, in a clone with several promoted instances.
+def _loss_after_unseen_run(data: ClusterData, outage: Fact) -> Bounds | None:
+    """Return when a node was lost, if the scheduler says that it ran a resource of whose start no log tells."""
+    loss = much_later_loss(data, outage)
+    if loss is None:
+        return None
+    plans = between(events_about(data, [str(outage.resource)], "action-planned"), order_of(loss), outage.span[1])
+    return loss.begin if any(origin_of(plan) == loss.node for plan in plans) else None
 
-    The clone itself has no outage then, but clients reach nothing until the address has moved.
+
+def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
+    """Return when a part failed that has no outage of its own, although the cluster stopped others because of it.
+
+    It may have passed its next monitor before its own stop was due.  Or it is one of several promoted instances, and
+    clients reach nothing until the address has moved.
     """
     first = facts[0]
     service, stop_us = service_of(data, str(first.resource)), first.begin.earliest_us
     if service is None or stop_us is None or first.kind is not FactKind.DOWN or first.how in INTENDED_DOWNTIME:
         return None
-    down = {fact.resource for fact in facts}
-    clones = [name for name in service.resources if name not in down and _promotes_several(data, name)]
-    for failure in facts_during(data, (stop_us - SETTLED, stop_us), FactKind.FAILED) if clones else ():
-        is_local = failure.resource in clones and failure.node == first.node
+    others = set(service.resources) - {fact.resource for fact in facts}
+    needed = {name for name in others if _promotes_several(data, name)}
+    if first.how == PeriodCause.DEPENDENCY.value:
+        needed |= others - multi_node_resources(data)
+    for failure in facts_during(data, (stop_us - SETTLED, stop_us), FactKind.FAILED) if needed else ():
+        is_local = failure.resource in needed and failure.node == first.node
         if is_local and failure.detail == "monitor" and stop_us - SETTLED <= order_of(failure) <= stop_us:
             return within(last_healthy_us(data, failure), order_of(failure))
     return None

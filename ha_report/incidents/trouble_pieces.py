@@ -9,13 +9,13 @@ from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.fencing import fencings
 from ha_report.cluster.time_tolerances import ATTRIBUTE_TO_STOP, MAX_FENCING_RETRY_GAP, ROUNDING, SETTLED, WIDEST_RANGE
-from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.history.absences import Onset
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.client_services import family_of
-from ha_report.incidents.model import ServiceOutage
+from ha_report.incidents.model import ServiceOutage, is_deletion
 
 MEMBERSHIP = None  # the subject of all troubles of nodes, their links and their fencing
 _FENCINGS = (FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
@@ -49,15 +49,27 @@ def trouble_pieces(data: ClusterData) -> list[TroublePiece]:
 
 
 def outage_piece(data: ClusterData, outage: ServiceOutage) -> TroublePiece:
-    """Return the piece for an outage."""
+    """Return the piece for an outage.  If a service was only out of sight until a node was lost, it begins with that."""
+    first = outage.facts[0]
+    loss = much_later_loss(data, first)
+    end = first.begin if is_deletion(first) else outage.end
     return TroublePiece(
-        begin_us=onset_us(outage.begin),
-        end_us=(outage.end and outage.end.time_us) or END_OF_TIME,
+        begin_us=order_of(loss) if loss else onset_us(outage.begin),
+        end_us=(end and end.time_us) or END_OF_TIME,
         subjects=frozenset({family_of(data, outage.service)}),
         shared=outage.facts,
         outage=outage,
-        lasts=outage.end is None,
+        lasts=end is None,
     )
+
+
+def much_later_loss(data: ClusterData, outage: Fact) -> Fact | None:
+    """Return the loss of a node that ended a long time in which the files do not show whether a resource ran."""
+    if outage.kind is not FactKind.UNSEEN or outage.follows is None:
+        return None
+    loss = fact_with_id(data, outage.follows)
+    is_much_later = loss.time_us is not None and order_of(outage) + SETTLED < onset_us(loss.begin)
+    return loss if loss.kind is FactKind.ABSENT and is_much_later else None
 
 
 def onset_us(begin: Bounds) -> int:

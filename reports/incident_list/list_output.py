@@ -5,9 +5,10 @@ import math
 import shlex
 from collections.abc import Iterator, Sequence
 from datetime import tzinfo
+from itertools import chain, dropwhile
 from typing import NamedTuple
 
-from ha_report.history.time_bounds import within
+from ha_report.history.time_bounds import Bounds, within
 from ha_report.times import TimeWord, local, utc
 from ha_report.translation import Phrase
 from ha_report.wording.times import length_text
@@ -23,6 +24,7 @@ from reports.text.formatting import window_text
 from reports.text.local_times import in_zone
 
 SCHEMA = "ha-report-list/1"
+_MAX_QUIET_WORK = 5  # pieces of planned work that are named in one line
 
 
 class IncidentList(NamedTuple):
@@ -36,6 +38,8 @@ class IncidentList(NamedTuple):
     notes: tuple[str, ...]
     replication_gaps: tuple[GapEntry, ...] = ()
     is_short_period: bool = False  # the table then has no availability
+    repairs_us: tuple[int | None, ...] = ()  # for each gap, by when its replica was no longer behind
+    has_other_trouble: bool = False  # a note tells of one that belongs to no incident
 
 
 def as_json(listing: IncidentList) -> str:
@@ -66,38 +70,95 @@ def _service_entry(row: ServiceAvailability) -> dict[str, object]:
 def lines(listing: IncidentList, terminal: Terminal, arguments: Sequence[str], *, wraps: bool) -> Iterator[str]:
     """Yield the tables, and the next command with `arguments`.  With `wraps`, a last column that does not fit goes below its row."""
     listing = in_zone(listing, listing.zone)
-    when = Phrase("When ({zone})", zone=str(listing.zone))
-    head = when, Phrase("Service"), Phrase("Downtime"), Phrase("The cluster")
+    sections = [
+        list(_incident_lines(listing, terminal, wraps=wraps)),
+        list(_planned_lines(listing, terminal, wraps=wraps)),
+        list(_gap_lines(listing, terminal, wraps=wraps)),
+        list(_total_lines(listing, terminal)),
+        list(_note_lines(listing, terminal)),
+        list(_next_command(listing, terminal, arguments)),
+    ]
+    yield from dropwhile(lambda line: not line, chain.from_iterable(sections))
+
+
+def _when_title(listing: IncidentList) -> str:
+    return Phrase("When ({zone})", zone=str(listing.zone))
+
+
+def _entry_titles(listing: IncidentList) -> tuple[str, ...]:
+    return _when_title(listing), Phrase("Service"), Phrase("Downtime"), Phrase("The cluster")
+
+
+def _incident_lines(listing: IncidentList, terminal: Terminal, *, wraps: bool) -> Iterator[str]:
     if listing.incidents:
         rows = [(str(entry.number), *_cells(entry, listing.zone)) for entry in listing.incidents]
-        yield from _table([("#", *head, Phrase("Cause")), *rows], terminal, wraps=wraps)
-    else:
+        yield from _table([("#", *_entry_titles(listing), Phrase("Cause")), *rows], terminal, wraps=wraps)
+    elif not listing.has_other_trouble:
         yield from terminal.wrapped(Phrase("The files show no incident."))
-    if listing.planned:
-        yield from terminal.heading(terminal.say("Planned work"))
-        planned = [_cells(entry, listing.zone) for entry in listing.planned]
-        yield from _table([(*head, Phrase("What was done")), *planned], terminal, wraps=wraps)
+
+
+def _planned_lines(listing: IncidentList, terminal: Terminal, *, wraps: bool) -> Iterator[str]:
+    """Yield a row for each piece of work that stopped a service or led to an incident, and one line for the rest."""
+    if not listing.planned:
+        return
+    yield from terminal.heading(terminal.say("Planned work"))
+    rows = [_cells(entry, listing.zone) for entry in listing.planned if _has_own_row(entry)]
+    if rows:
+        yield from _table([(*_entry_titles(listing), Phrase("What was done")), *rows], terminal, wraps=wraps)
+    if rest := [entry for entry in listing.planned if not _has_own_row(entry)]:
+        text = _quiet_work_text(rest, listing.zone)
+        yield from terminal.wrapped(Phrase("Also: {work}", work=text) if rows else text, "", "  ", cuts_words=False)
+
+
+def _has_own_row(work: IncidentEntry) -> bool:
+    return bool(work.response) or any(length != Bounds() for _, length in work.downtimes)
+
+
+def _quiet_work_text(entries: Sequence[IncidentEntry], zone: tzinfo) -> str:
+    latest = entries[-_MAX_QUIET_WORK:]
+    items: list[str] = [Phrase.joined([_time_text(entry.begin.time_us, zone), entry.title]) for entry in latest]
+    if earlier := len(entries) - len(latest):
+        items.append(Phrase("{count} earlier (see --format json)", count=earlier))
+    return Phrase.joined(items, "; ")
+
+
+def _gap_lines(listing: IncidentList, terminal: Terminal, *, wraps: bool) -> Iterator[str]:
     if listing.replication_gaps:
         yield from terminal.heading(terminal.say("Replicas out of sync"))
-        gaps = [_gap_cells(gap, listing.zone) for gap in listing.replication_gaps]
-        gap_head = when, Phrase("Duration"), Phrase("Other spares"), Phrase("Cause")
-        yield from _table([gap_head, *gaps], terminal, wraps=wraps)
-    if listing.services and listing.period:
-        period = window_text((local(listing.period[0], listing.zone), local(listing.period[1], listing.zone)))
-        yield from terminal.heading(terminal.say("Totals for {period}", period=period))
-        titles = Phrase("Service"), Phrase("Incidents"), Phrase("Downtime"), Phrase("Planned"), Phrase("Availability")
-        totals = [titles, *map(_total_cells, listing.services)]
-        if listing.is_short_period:
-            totals = [row[:-1] for row in totals]
-        yield from _table(totals, terminal, wraps=False)
-        if any(service.has_unseen_time for service in listing.services):
-            caveat = Phrase("The upper bounds include time in which the logs do not show whether a service ran.")
-            yield from terminal.wrapped(caveat, "", "")
+        gaps = zip(listing.replication_gaps, listing.repairs_us, strict=True)
+        rows = [_gap_cells(gap, repaired_us, listing.zone) for gap, repaired_us in gaps]
+        titles = _when_title(listing), Phrase("Duration"), Phrase("Other spares"), Phrase("Cause")
+        yield from _table([titles, *rows], terminal, wraps=wraps)
+
+
+def _total_lines(listing: IncidentList, terminal: Terminal) -> Iterator[str]:
+    """Yield the totals of the services that were down, without the columns that have no figure."""
+    services = [row for row in listing.services or () if _has_totals(row)]
+    if not (services and listing.period):
+        return
+    period = window_text((local(listing.period[0], listing.zone), local(listing.period[1], listing.zone)))
+    yield from terminal.heading(terminal.say("Totals for {period}", period=period))
+    titles = Phrase("Service"), Phrase("Incidents"), Phrase("Downtime"), Phrase("Planned"), Phrase("Availability")
+    rows = [_total_cells(row, has_availability=not listing.is_short_period) for row in services]
+    columns = [column for column in zip(titles, *rows, strict=True) if any(column[1:])]
+    yield from _table(list(zip(*columns, strict=True)), terminal, wraps=False)
+    if any(service.has_unseen_time for service in services):
+        caveat = Phrase("The upper bounds include time in which the logs do not show whether a service ran.")
+        yield from terminal.wrapped(caveat, "", "")
+
+
+def _has_totals(row: ServiceAvailability) -> bool:
+    """Say whether a service had an outage.  An upper bound that only comes of gaps in the logs tells nothing."""
+    if row.incidents or row.planned_downtime.earliest_us:
+        return True
+    return any(row.planned_downtime) and not row.has_unseen_time
+
+
+def _note_lines(listing: IncidentList, terminal: Terminal) -> Iterator[str]:
     if listing.notes:
         yield ""
     for note in listing.notes:
         yield from terminal.wrapped(note, "! ", "  ", cuts_words=False)
-    yield from _next_command(listing, terminal, arguments)
 
 
 def _next_command(listing: IncidentList, terminal: Terminal, arguments: Sequence[str]) -> Iterator[str]:
@@ -110,32 +171,35 @@ def _next_command(listing: IncidentList, terminal: Terminal, arguments: Sequence
     yield "  " + one_line(shlex.join(words))
 
 
+def _time_text(time_us: int | None, zone: tzinfo) -> str:
+    return TimeWord(time_us, dated=True, zone=zone) if time_us else Phrase("not known")
+
+
 def _cells(entry: IncidentEntry, zone: tzinfo) -> tuple[str, ...]:
-    time_us = entry.begin.time_us
-    time = TimeWord(time_us, dated=True, zone=zone) if time_us else Phrase("not known")
+    time = _time_text(entry.begin.time_us, zone)
     return time, services_text(entry), downtime_text(entry), entry.response, entry.title
 
 
-def _gap_cells(gap: GapEntry, zone: tzinfo) -> tuple[str, ...]:
-    time = TimeWord(gap.begin_us, dated=True, zone=zone) if gap.begin_us else Phrase("not known")
+def _gap_cells(gap: GapEntry, repaired_us: int | None, zone: tzinfo) -> tuple[str, ...]:
+    """Return the cells of a gap.  It ends with its primary at the latest, but the replica may stay behind."""
     length: str = Phrase("not over")
-    if gap.end_us and gap.begin_us:
-        most_us = gap.end_us - gap.begin_us
-        length = length_text(within(0 if gap.may_have_ended_earlier else most_us, most_us))
-    elif gap.end_us:
+    if repaired_us and gap.end_us and gap.begin_us:
+        least_us = 0 if gap.may_have_ended_earlier else gap.end_us - gap.begin_us
+        length = length_text(within(least_us, max(repaired_us, gap.end_us) - gap.begin_us))
+    elif repaired_us:
         length = Phrase("not known")
-    return time, length, ", ".join(gap.spares) or Phrase("none"), gap.title
+    return _time_text(gap.begin_us, zone), length, ", ".join(gap.spares) or Phrase("none"), gap.title
 
 
-def _total_cells(row: ServiceAvailability) -> tuple[str, ...]:
-    lengths = length_text(row.downtime), length_text(row.planned_downtime)
-    return row.service, str(row.incidents), *lengths, _availability_text(*row.percent)
+def _total_cells(row: ServiceAvailability, *, has_availability: bool) -> tuple[str, ...]:
+    lengths = (length_text(length) if any(length) else "" for length in (row.downtime, row.planned_downtime))
+    lowest, highest = row.percent
+    availability = _availability_text(lowest, highest) if has_availability and lowest is not None else ""
+    return row.service, str(row.incidents), *lengths, availability
 
 
-def _availability_text(lowest: float | None, highest: float) -> str:
+def _availability_text(lowest: float, highest: float) -> str:
     """Return a percentage or a range.  It is rounded down, so that no outage ends up as 100 %."""
-    if lowest is None:
-        return Phrase("not known")
     least, most = (f"{math.floor(percent * 1000) / 1000:g} %" for percent in (lowest, highest))
     if least == most:
         return least

@@ -49,7 +49,7 @@ def test_a_morning_after_has_its_incidents_planned_work_and_totals():
     listing = json.loads(run("list", MORNING, "--format", "json").stdout)
     lost, crash = listing["incidents"]
     assert lost["response"] == "fenced node01, moved it to node02"
-    assert crash["response"] == "waited for a node, moved it to node02"
+    assert crash["response"] == "moved it to node02"
     assert crash["longest_phase"] == "nowhere to run"
     assert crash["reasons"][0]["text"].startswith("mweber banned g_shop")
     assert crash["ended_by"]["text"].startswith("oncall allowed g_shop")

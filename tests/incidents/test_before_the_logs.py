@@ -7,7 +7,10 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
+from ha_report.facts.model import FactKind
 from ha_report.incidents.all_incidents import incidents_of
+from tests.support.cluster_data import data_of
+from tests.support.paths import ROOT
 from tests.support.timed_logs import line, logs, write
 
 NOON = 12 * 3600
@@ -17,8 +20,7 @@ FENCING = [
 ]
 FAILURE = [
     "Failed Resource Actions:",
-    "  * shop_monitor_10000 on blue 'not running' (7): call=9, status='complete', exitreason='', "
-    "last-rc-change='2026-11-23 11:50:00Z', queued=0ms, exec=0ms",
+    "  * shop_monitor_10000 on blue 'not running' (7): call=9, status='complete', last-rc-change='2026-11-23 11:50:00Z'",
 ]
 
 
@@ -80,3 +82,11 @@ def test_a_fencing_is_an_incident_if_the_logs_begin_with_the_boot_after_it(tmp_p
 
 def test_an_excerpt_does_not_hide_what_a_status_lists(tmp_path):
     assert len(incidents_in(tmp_path, {"messages": [idle(NOON)], "status.txt": status(FENCING)})) == 1
+
+
+def test_a_recorded_failure_does_not_begin_the_incident_of_a_later_crash():
+    with data_of(ROOT / "tests/data/machines/kernel-panic") as data:
+        failure, crash = incidents_of(data)
+    assert [fact.kind for fact in failure.troubles] == [FactKind.FAILED]
+    assert (crash.troubles[0].kind, crash.lasts) == (FactKind.ABSENT, True)
+    assert crash.begin == crash.troubles[0].begin

@@ -1,7 +1,7 @@
 """Adds up the incidents and the downtime of each service."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
@@ -54,9 +54,14 @@ def _unseen_times(data: ClusterData, period: tuple[int, int]) -> dict[str, int]:
     outages = grouped(service_outages(data), lambda outage: outage.service)
     times = {}
     for service in services_of(data):
-        known = (fact.span for outage in outages.get(service.name, ()) for fact in outage.facts)
+        known = (span for outage in outages.get(service.name, ()) for span in _counted_spans(outage))
         times[service.name] = unseen_us(data, service, period, known)
     return times
+
+
+def _counted_spans(outage: ServiceOutage) -> Iterator[tuple[int, int]]:
+    for begin_us, end_us in (fact.span for fact in outage.facts):
+        yield max(begin_us, outage.begin.earliest_us or begin_us), end_us
 
 
 def _services_in_maintenance(data: ClusterData, period: tuple[int, int]) -> set[str]:

@@ -117,6 +117,4 @@ def _response(data: ClusterData, account: IncidentAccount) -> str:
         words.append(Phrase("fenced {nodes}", nodes=listed(fenced)))
     elif unfenced:
         words.append(Phrase("could not fence {nodes}", nodes=listed(unfenced)))
-    if account.was_stranded:
-        words.append(Phrase("waited for a node"))
     return Phrase.joined([*words, *(link.brief for link in account.links if link.brief)], ", ")

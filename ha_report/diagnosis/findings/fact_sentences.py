@@ -16,12 +16,12 @@ _MAX_TITLE_LENGTH_WITH_TIME = (
 )
 
 
-def headline(fact: Fact, cause: str | None = None) -> Phrase:
-    """Return a title that states a fact and its cause. The time is omitted if the title would be too long."""
-    title = with_reason(describe_start([fact]).text, cause)
+def headline(fact: Fact, cause: str | None = None, alike: Sequence[Fact] = ()) -> Phrase:
+    """Return a title that states a fact, those `alike`, and the cause. The time is omitted if that would be too long."""
+    title = with_reason(describe_start([fact, *alike]).text, cause)
     if len(title) <= _MAX_TITLE_LENGTH_WITH_TIME:
         return title
-    return with_reason(describe_start([fact], None).text, cause)
+    return with_reason(describe_start([fact, *alike], None).text, cause)
 
 
 def state_headline(facts: Sequence[Fact], why: str | None = None) -> Phrase:

@@ -4,12 +4,15 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.impact.corrected_parameters import is_needless_change, without_needless_changes
-from ha_report.facts.all_facts import facts_during
+from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.model import FactKind
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state import impaired_resources
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import affected_nodes, affected_resources
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.model import ServiceOutage
 from ha_report.results.finding import Finding, Topic
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import format_time
@@ -20,11 +23,29 @@ _RESTARTS = lazy_compile(r" (?:--)?restart\b")
 
 def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
     """If the trouble is over, say by when, and drop the disruptive steps.  Otherwise drop only those that are done."""
-    end_us = finding.claim.over_us
-    if end_us is None:
-        return finding._replace(remedy=without_needless_changes(data, finding))
-    outcome = Phrase("over by {time}", time=format_time(_in_service_us(data, finding, end_us)))
+    end_us, outage = finding.claim.over_us, _last_outage_of_service(data, finding)
+    if end_us is None or (outage and outage.end is None and _has_failed_again(data, outage, end_us)):
+        lasting = finding._replace(claim=finding.claim._replace(over_us=None))
+        return lasting._replace(remedy=without_needless_changes(data, lasting))
+    back_us = (outage and outage.end and outage.end.latest_us) or _in_service_us(data, finding, end_us)
+    outcome = Phrase("over by {time}", time=format_time(back_us))
     return finding._replace(outcome=outcome, remedy=_harmless_steps(data, finding))
+
+
+def _last_outage_of_service(data: ClusterData, finding: Finding) -> ServiceOutage | None:
+    """Return the last outage of a failed resource's service in the incident of a finding."""
+    claim = finding.claim
+    service = service_of(data, finding.resource) if finding.resource and claim.failures else None
+    if service is None or not claim.incidents:
+        return None
+    outages = incidents_of(data.whole or data)[claim.incidents[-1] - 1].outages
+    return next((outage for outage in reversed(outages) if outage.service == service.name), None)
+
+
+def _has_failed_again(data: ClusterData, outage: ServiceOutage, recovered_us: int) -> bool:
+    """Say whether an outage came of a failure after a recovery."""
+    causes = (fact_with_id(data, fact.follows) for fact in outage.facts if fact.follows)
+    return any(cause.kind is FactKind.FAILED and cause.span[1] >= recovered_us for cause in causes)
 
 
 def _in_service_us(data: ClusterData, finding: Finding, started_us: int) -> int:

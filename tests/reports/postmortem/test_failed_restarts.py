@@ -91,9 +91,9 @@ def test_the_downtime_in_maintenance_mode_is_not_known(source):
         (path / f"pe-input-{epoch}.xml").write_text(
             PE_INPUT.format(epoch=epoch, time=1795399200 + 100 * epoch, value=value)
         )
-    planned, totals = run("list", path).stdout.split("Totals")
-    assert "not monitored" in planned
-    assert "not known" in totals
+    assert "maintenance mode" in run("list", path).stdout
+    [total] = json.loads(run("list", path, "--format", "json").stdout)["services"]
+    assert total["planned_seconds"]["most"] is None
 
 
 def test_what_kept_the_service_down_follows_the_first_cause(source):

@@ -4,7 +4,7 @@ Sources: `crm_update_peer_state()` and `peer_update_callback()` of the controlle
 heartbeat.c of Heartbeat.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -14,6 +14,7 @@ from ha_report.cluster.event_lookups import (
     logged_during,
     quotes,
 )
+from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.conflicting_memberships import separated_nodes
 from ha_report.cluster.nodes.departures import leave_message
@@ -26,7 +27,7 @@ from ha_report.diagnosis.advice import journal, lost_node_steps, watch
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
 from ha_report.diagnosis.advice.logs_and_checks import recorder_steps
 from ha_report.diagnosis.causes.cause import WHO_STOPPED_IT, Cause, CauseKind
-from ha_report.diagnosis.causes.node_causes import suspect_of_loss
+from ha_report.diagnosis.causes.node_causes import Suspect, suspect_of_loss
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import merge_evidence
@@ -35,6 +36,7 @@ from ha_report.diagnosis.findings.trouble_context import fault_of_network
 from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_node_findings
+from ha_report.diagnosis.rules.nodes.lost_together import is_lost_with
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_node_findings
 from ha_report.diagnosis.rules.nodes.shutdown_sentences import abrupt_log_end_part, loss_headline, no_rejoin_parts
 from ha_report.facts.episodes import (
@@ -64,6 +66,9 @@ from ha_report.wording.statements import describe_start
 _BY_STONITH_ADMIN = Phrase(
     "The request came from stonith_admin: an administrator or a script ran it, or pcs stonith fence."
 )
+_NO_LEAVE_MESSAGE = Part(
+    Aspect.CAUSE, Phrase("It did not send the leave message that a node sends when it shuts down.")
+)
 
 
 @rule("node-lost", topic=Topic.LOST_NODE, until_node_returns=True, repeats=True)
@@ -76,6 +81,7 @@ def node_lost(data: ClusterData) -> Iterator[Finding]:
     isolated = list(isolated_node_findings(data))
     yield from (finding for finding, _ in isolated)
     explained = {episode.fact for _, lost in isolated for episode in lost}
+    losses = []
     for departure, episode in episodes(data).items():
         if departure.kind in ("shutdown", "cut off") or episode.fact in explained:
             continue
@@ -90,7 +96,10 @@ def node_lost(data: ClusterData) -> Iterator[Finding]:
         if was_member:
             yield _fenced_finding(data, episode)
         else:
-            yield _lost_finding(data, episode)
+            losses.append((episode, _lost_finding(data, episode)))
+    for together in in_runs(losses, partial(is_lost_with, data)):
+        (first, finding), *others = together
+        yield _common_finding(data, first, [episode for episode, _ in others]) if others else finding
     if separated_nodes(data) is None:
         yield from offline_node_findings(data)
 
@@ -110,6 +119,49 @@ def _was_fenced_for_earlier_loss(data: ClusterData, episode: Episode) -> bool:
     )
 
 
+def _common_finding(data: ClusterData, first: Episode, others: Sequence[Episode]) -> Finding:
+    """Return one finding for nodes that were lost together."""
+    together, noticed_us = (first, *others), first.departure.time_us
+    draft = _common_draft(data, together)
+    trouble = trouble_of_episode(data, first)
+    suspect = suspect_of_loss(data, trouble, [episode.node for episode in together], noticed_us)
+    why = None if suspect else Phrase("they crashed, froze, or lost power or their network")
+    clause = headline(first.fact, why, [episode.fact for episode in others])
+    offer = _offer(data, first, has_suspect=False)._replace(clause=clause)
+    if quorum := None if first.fenced else quorum_lost_in(data, first):
+        clause = headline(first.fact, None, [episode.fact for episode in others])
+        offer = offer._replace(clause=_with_lost_quorum(data, clause, quorum))
+    finding = decided_finding(
+        data, trouble, draft, offer, frame=FindingFrame(occasion=suspect.clause if suspect else "")
+    )
+    return _with_suspect(finding, suspect)
+
+
+def _common_draft(data: ClusterData, together: Sequence[Episode]) -> Finding:
+    drafts = [_draft(data, episode) for episode in together]
+    claims = [draft.claim for draft in drafts]
+    ends = [claim.over_us for claim in claims if claim.over_us]
+    claim = claims[0]._replace(
+        nodes=tuple(episode.node for episode in together[1:]),
+        resources=tuple(dict.fromkeys(name for claim in claims for name in claim.resources)),
+        facts=tuple(dict.fromkeys(fact for claim in claims for fact in claim.facts)),
+        over_us=max(ends) if len(ends) == len(claims) else None,
+    )
+    parts = (part for draft in drafts for part in draft.parts if part != _NO_LEAVE_MESSAGE)
+    steps = (
+        *(step for episode in together for step in _steps_to_reach_node(data, episode)),
+        *(step for episode in together for step in _steps_to_find_cause(data, episode)),
+        *(step for episode in together for step in rejoin(data, episode.node, episode.departure.time_us)),
+    )
+    return drafts[0]._replace(
+        severity="error" if any(draft.severity == "error" for draft in drafts) else drafts[0].severity,
+        evidence=merge_evidence(*(draft.evidence for draft in drafts)),
+        parts=tuple(dict.fromkeys(parts)),
+        remedy=steps,
+        claim=claim,
+    )
+
+
 def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
     """Return the finding for a lost node, with the cause shown by the logs of its absence, or a change just before it."""
     node, noticed_us = episode.node, episode.departure.time_us
@@ -124,10 +176,13 @@ def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
     if suspect:
         frame = frame._replace(occasion=suspect.clause)
     offer = _offer(data, episode, has_suspect=suspect is not None)
-    finding = decided_finding(data, trouble, draft, offer, frame=frame)
-    if suspect:
-        finding = finding._replace(parts=(*finding.parts, *suspect.parts), remedy=(*suspect.steps, *finding.remedy))
-    return finding
+    return _with_suspect(decided_finding(data, trouble, draft, offer, frame=frame), suspect)
+
+
+def _with_suspect(finding: Finding, suspect: Suspect | None) -> Finding:
+    if suspect is None:
+        return finding
+    return finding._replace(parts=(*finding.parts, *suspect.parts), remedy=(*suspect.steps, *finding.remedy))
 
 
 def _offer(data: ClusterData, episode: Episode, *, has_suspect: bool) -> Cause:
@@ -211,16 +266,20 @@ def _title(data: ClusterData, episode: Episode, quorum: Fact | None) -> Phrase:
     """Return the title of a loss whose cause is not known.  A node without quorum may itself be the one that is cut off."""
     departure = episode.departure
     if quorum and departure.kind == "lost":
-        effect = describe_start([quorum], None).text
-        if quorum.lasts and any(reason.node is None for reason in missing_vote_reasons(data)):
-            effect = Phrase("{effect}, and the quorum device gives no vote", effect=effect)
-        return Phrase("{title}; {effect}", title=headline(episode.fact), effect=effect)
+        return _with_lost_quorum(data, headline(episode.fact), quorum)
     if _orderly_leave(data, episode):
         return loss_headline(episode.fact, Phrase("its corosync was stopped before Pacemaker had shut down"))
     has_signs = departure.proof or departure.back_us or episode.onset is Onset.ABRUPT
     if has_signs and episode.onset not in (Onset.LEFT, Onset.REQUEST):
         return loss_headline(episode.fact, Phrase("it crashed, froze, or lost power or its network"))
     return headline(episode.fact)
+
+
+def _with_lost_quorum(data: ClusterData, title: Phrase, quorum: Fact) -> Phrase:
+    effect = describe_start([quorum], None).text
+    if quorum.lasts and any(reason.node is None for reason in missing_vote_reasons(data)):
+        effect = Phrase("{effect}, and the quorum device gives no vote", effect=effect)
+    return Phrase("{title}; {effect}", title=title, effect=effect)
 
 
 def _circumstance_parts(data: ClusterData, episode: Episode) -> Iterator[Part]:
@@ -231,7 +290,7 @@ def _circumstance_parts(data: ClusterData, episode: Episode) -> Iterator[Part]:
         if fenced and not fenced.by_hand:
             yield Part(Aspect.RULED_OUT, Phrase("The fencing is not the cause: the node had gone silent before it."))
     elif any(event.kind == "node-left-unclean" for event in departure.proof) and not end:
-        yield Part(Aspect.CAUSE, Phrase("It did not send the leave message that a node sends when it shuts down."))
+        yield _NO_LEAVE_MESSAGE
     elif leave := _orderly_leave(data, episode):
         sentence = Phrase(
             "corosync reports neither a lost token nor a missing leave message, as it would after a crash."

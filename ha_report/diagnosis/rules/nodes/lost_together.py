@@ -1,0 +1,31 @@
+"""Decides which losses of nodes are one fault."""
+
+from collections.abc import Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.nodes.departures import leave_message
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
+from ha_report.facts.episodes import Episode
+from ha_report.history.absences import Onset
+from ha_report.results.finding import Basis, Finding
+
+_Loss = tuple[Episode, Finding]  # with the finding that it would get alone
+
+
+def is_lost_with(data: ClusterData, earlier: Sequence[_Loss], loss: _Loss) -> bool:
+    """Say whether a node vanished in the same way and at the same time as others, none with a cause of its own."""
+    first, episode = earlier[0][0], loss[0]
+    if not (_is_unexplained(data, *earlier[0]) and _is_unexplained(data, *loss)):
+        return False
+    if any(other.node == episode.node for other, _ in earlier):
+        return False
+    is_alike = (first.fact.how, first.fact.others) == (episode.fact.how, episode.fact.others)
+    return is_alike and abs(episode.departure.time_us - first.departure.time_us) <= NEW_MEMBERSHIP
+
+
+def _is_unexplained(data: ClusterData, episode: Episode, finding: Finding) -> bool:
+    has_vanished = episode.onset is Onset.ABRUPT or (
+        episode.onset is Onset.LOST and leave_message(data, episode.departure) is None
+    )
+    is_named_full_node = finding.node is not None and finding.resource is None
+    return has_vanished and is_named_full_node and finding.claim.basis is Basis.NONE and not episode.stall
