@@ -8,17 +8,20 @@ from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, REPLICA_CONNECTS, SETTLED
-from ha_report.copies.agent_tables import DRBD, GALERA, REDIS
+from ha_report.copies.agent_tables import DRBD, GALERA, HANA, REDIS
 from ha_report.copies.attributes import AttributeValue, attribute_history
 from ha_report.copies.directories import erasure_of
 from ha_report.copies.model import BROKEN, Copy, CopyState
 from ha_report.copies.redis_restarts import last_restart
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.runs import running_nodes, runs_during
-from ha_report.copies.states import copies_at, copy_at, states_between
+from ha_report.copies.states import copies_at, copy_at, copy_history, states_between
 from ha_report.copies.witnesses import position_of
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.history.last_state import promoted_nodes
+
+_REPLICA_STATES = (CopyState.IN_SYNC, CopyState.CATCHING_UP, CopyState.STALE)
 
 
 class SetbackKind(Enum):
@@ -69,12 +72,24 @@ def remaining_holders(data: ClusterData, setback: Setback) -> list[str]:
 def endangered_copies(data: ClusterData) -> list[tuple[str, str]]:
     """Return the resource and the node of each copy that may have writes that the primary lacks."""
     copies = []
-    for resource, table in replicated_resources(data).items():
+    for resource in replicated_resources(data):
         nodes = {node for setback in setbacks_of(data, resource) for node in remaining_holders(data, setback)}
-        if table is not DRBD:  # its blocks differ by damage, not by newer writes
+        if _may_have_diverged_by_writes(data, resource):
             nodes.update(copy.node for copy in copies_at(data, resource) if copy.state is CopyState.DIVERGED)
         copies += ((resource, node) for node in sorted(nodes))
     return copies
+
+
+def _may_have_diverged_by_writes(data: ClusterData, resource: str) -> bool:
+    """Say whether a diverged copy may be ahead.  HANA's former primary is diverged after any takeover."""
+    table = replicated_resources(data)[resource]
+    if table is not HANA:
+        return table is not DRBD  # its blocks differ by damage
+    for node in promoted_nodes(data, resource):
+        as_replica = [copy for copy in copy_history(data, resource).get(node, ()) if copy.state in _REPLICA_STATES]
+        if not as_replica or as_replica[-1].state is not CopyState.IN_SYNC:
+            return True
+    return False
 
 
 def _setback_at(data: ClusterData, resource: str, promotion: Fact, latest: Mapping[str, Fact]) -> Setback | None:

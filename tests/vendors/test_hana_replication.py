@@ -75,6 +75,17 @@ def test_only_the_stopped_former_primary_is_registered(tmp_path, angi, sites, fo
     assert f"--name={SITES[former]}" in command
 
 
+@pytest.mark.parametrize(("last_state", "is_saved"), [("SOK", False), ("SFAIL", True)])
+def test_a_former_primary_is_backed_up_first_unless_its_secondary_was_in_sync(tmp_path, last_state, is_saved):
+    log = [changed(100, "SFAIL", "SOK"), changed(300, "SOK", last_state), *TAKEOVER]
+    [registering] = (
+        finding
+        for finding in diagnosed(write(tmp_path, cluster(FORMER, PRIMARY, log)))
+        if REGISTER in str(finding.remedy)
+    )
+    assert ("Back up its data before it rejoins" in registering.remedy[0]) is is_saved
+
+
 def test_a_registration_that_is_done_is_told_but_not_advised(tmp_path):
     log = [
         *TAKEOVER,

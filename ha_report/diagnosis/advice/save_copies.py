@@ -19,7 +19,7 @@ from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import node_command
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.history.last_state import cluster_nodes, is_node_up, resource_location
+from ha_report.history.last_state import cluster_nodes, current_away_periods, is_node_up, resource_location
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
@@ -53,11 +53,10 @@ def _steps_to_save(data: ClusterData, resource: str, node: str) -> Iterator[str]
     table, words = replicated_resources(data)[resource], {"resource": resource, "node": node}
     if _rejoins_at_boot(data, node):
         yield Phrase(
-            "If {node} is away, put it in standby before it comes back, so that {resource} does not start there. This"
-            " interrupts nothing. Then switch it on:",
+            "Put {node} in standby, so that {resource} does not start when it is back. Then switch it on if it is off:",
             **words,
         )
-        yield from node_command(data, "standby", node)
+        yield from (Command(command.text, "changes") for command in node_command(data, "standby", node))
     if table is REDIS and node in resource_location(data, resource).running:
         yield Phrase(
             "Have {resource} on {node} write its data to disk, with its password, if any, in REDISCLI_AUTH:", **words
@@ -77,7 +76,9 @@ def _steps_to_save(data: ClusterData, resource: str, node: str) -> Iterator[str]
 
 def _rejoins_at_boot(data: ClusterData, node: str) -> bool:
     is_in_standby = any(row.name == node and "standby" in (row.state or "") for row in data.nodes)
-    return not is_in_standby and not is_node_up(data, node)
+    is_up = is_node_up(data, node)
+    is_away = is_up is False or (is_up is None and bool(current_away_periods(data, node)))
+    return is_away and not is_in_standby
 
 
 def _steps_to_end_standby(data: ClusterData, steps: Sequence[str]) -> list[str]:
