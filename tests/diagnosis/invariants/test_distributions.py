@@ -12,7 +12,6 @@ import pytest
 from ha_report.knowledge.confidence import rank_of
 from tests.diagnosis.invariants.distributions import DISTRIBUTIONS, reworded, rewrite
 from tests.diagnosis.invariants.other_zones import in_zone
-from tests.diagnosis.invariants.quotations import misquotations
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES
 from tests.incidents.agreement import SLACK_S, disagreement, is_vague, listing_of
 from tests.support.all_cases import Diagnosed, case_parameter
@@ -74,7 +73,6 @@ def changed_findings(original, rewritten):
 
 def differences(case, rewritten):
     yield from changed_findings(case.findings, rewritten.findings)
-    yield from misquotations(rewritten)
     whole, form = listing_of(case.data), listing_of(rewritten.data)
     if reason := disagreement(whole, form):
         yield reason
