@@ -20,6 +20,7 @@ from reports.text.language import ENGLISH, Language
 
 # Replaces a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
 _TIME_PLACEHOLDER = lazy_compile("\ue000(\\d{1,6})\ue001")
+_OPTION = lazy_compile(r"(?<= )--?[A-Za-z]{1,15}")
 
 
 def number_html(value: int) -> Markup:
@@ -96,6 +97,11 @@ def unbroken(command: str) -> Markup:
     return Markup(" ").join(
         Markup('<span class="word">{}</span>').format(word) if "-" in word else word for word in words
     )
+
+
+def whole_options(sentence: Markup) -> Markup:
+    """Return a sentence marked up so that browsers do not wrap the options of a command at their hyphens."""
+    return Markup(_OPTION.sub(r'<span class="nowrap">\g<0></span>', sentence))  # noqa: S704 -- it is escaped already
 
 
 @lru_cache(maxsize=4096)  # one line is often shown in the context of several others

@@ -1,70 +1,69 @@
-"""Lays out the bar of an outage: how long it was, what took the time, and whether it is over."""
+"""Lays out the bar of an outage: its phases to scale, with the figures that the rest of the answer lacks."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.times import SECOND
-from reports.incident_list.entry_texts import downtime_text, phase_texts_by_kind, recovery_rows
-from reports.incident_list.model import IncidentEntry, OutageState
+from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
+from ha_report.translation import Phrase
+from reports.incident_list.entry_texts import downtime_text, phase_texts_by_kind
+from reports.incident_list.model import IncidentEntry
+from reports.summary.answer_data import Answer
+
+# The labels under which an answer has the length of an outage, and its longest phase.
+_LENGTH_LABEL, _LONGEST_PHASE_LABEL = Phrase("Was down"), Phrase("Why so long")
 
 
 class BarPhase(NamedTuple):
     """A phase in the bar of an outage."""
 
-    kind: str
-    text: str
+    text: str | None  # None: the files do not show what it was
     left: float  # in per cent, as is `width`
     width: float
     is_longest: bool
-    is_surely_longest: bool
 
 
 class OutageBar(NamedTuple):
-    """The downtime of the service that was hit hardest."""
+    """The outage of the service that was hit hardest."""
 
     service: str
-    downtime: str
-    state: OutageState
+    downtime: str | None  # None: a state line has it
+    longest_phase: str | None  # None: a note has it, or it is not known
     phases: list[BarPhase]
+    is_open_ended: bool
     is_partial: bool  # the phases are those of one outage among several
-    is_brief: bool  # no phase took a second
 
 
-def outage_bar(entry: IncidentEntry) -> OutageBar | None:
-    """Return the bar of an incident; None if no service is known to have been down."""
+def outage_bar(entry: IncidentEntry, answer: Answer) -> OutageBar | None:
+    """Return the bar of an incident; None if no service is known to have been down, or it would add nothing."""
     if not entry.downtimes:
         return None
-    service, length = entry.downtimes[0]
-    lengths = [part for _, part in entry.course.phases]
+    labels = {*(line.label for line in answer.state_lines), *(label for label, _ in answer.notes)}
+    is_open_ended = entry.state in ("down", "unknown")
+    downtime = downtime_text(entry) if is_open_ended or _LENGTH_LABEL not in labels else None
+    phases = list(_phases(entry.course))
+    if not (downtime or phases):
+        return None
+    longest = next((phase.text for phase in phases if phase.is_longest), None)
     return OutageBar(
-        service,
-        downtime_text(entry),
-        entry.state,
-        list(_phases(entry)),
-        is_partial=entry.has_partial_course,
-        is_brief=all(part.latest_us is not None and part.latest_us < SECOND for part in lengths or [length]),
+        service=entry.downtimes[0][0],
+        downtime=downtime,
+        longest_phase=None if _LONGEST_PHASE_LABEL in labels else longest,
+        phases=phases,
+        is_open_ended=is_open_ended,
+        is_partial=entry.has_partial_course and bool(phases),
     )
 
 
-def notes_on_time(entry: IncidentEntry) -> list[tuple[str, str]]:
-    """Return the labels and texts below the bar.  While an outage lasts, the headline says what it waits for."""
-    course = entry.course._replace(phases=())
-    return recovery_rows(course._replace(longest_reasons=()) if entry.so_far else course)
-
-
-def _phases(entry: IncidentEntry) -> Iterator[BarPhase]:
-    texts, lengths = phase_texts_by_kind(entry.course), dict(entry.course.phases)
-    weights_us = {kind: weight for kind, weight in zip(lengths, entry.course.weights_us, strict=True) if kind in texts}
+def _phases(course: RecoveryCourse) -> Iterator[BarPhase]:
+    """Yield the phases of a second or more, and the unexplained time between them; nothing if no phase is known."""
+    texts = phase_texts_by_kind(course)
+    weights_us = {
+        kind: weight_us
+        for (kind, _), weight_us in zip(course.phases, course.weights_us, strict=True)
+        if texts and weight_us and (kind in texts or kind is PhaseKind.UNKNOWN)
+    }
     left = 0.0
     for kind, weight_us in weights_us.items():
         width = 100 * weight_us / sum(weights_us.values())
-        least_us = lengths[kind].earliest_us or 0
-        yield BarPhase(
-            kind.name.lower().replace("_", "-"),
-            texts[kind],
-            round(left, 2),
-            round(width, 2),
-            is_longest=kind is max(weights_us, key=weights_us.__getitem__),
-            is_surely_longest=all(least_us >= (lengths[other].latest_us or 0) for other in texts if other is not kind),
-        )
+        yield BarPhase(texts.get(kind), round(left, 2), round(width, 2), kind is course.longest and kind in texts)
         left += width

@@ -14,7 +14,7 @@ from typing import NamedTuple
 import jinja2
 from markupsafe import Markup
 
-from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.model.core import Source
 from ha_report.results.finding import Finding, Topic
 from ha_report.times import local
 from ha_report.wording.phrases import offset_text
@@ -31,12 +31,19 @@ from reports.findings.remedy_steps import (
     numbered_steps,
     remedy_steps,
 )
-from reports.html.account_picture import has_only_circumstances, parts_beside_picture, picture_of
 from reports.html.embedded_data import data_block, report_blocks
 from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
+from reports.html.first_screen import banner_of, first_screen
 from reports.html.incident_strip import strip_marks
-from reports.html.markup import event_table_rows, highlight_words, number_html, path_printer, time_element
+from reports.html.markup import (
+    event_table_rows,
+    highlight_words,
+    number_html,
+    path_printer,
+    time_element,
+    whole_options,
+)
 from reports.html.placement_table import PlacementTable
 from reports.incident_list.entry_texts import downtime_text, services_text
 from reports.markdown import ticket
@@ -56,7 +63,7 @@ from reports.timeline.svg import SvgWriter
 
 STYLES = (
     "page.css", "answer.css", "incidents.css", "cards.css", "cluster.css", "tables.css", "logs.css", "files.css", "keys.css",
-    "account.css", "story.css", "evidence.css", "timeline_marks.css",
+    "first_screen.css", "account.css", "story.css", "evidence.css", "timeline_marks.css",
     "timeline_density.css", "timeline_bars.css", "timeline_lanes.css", "timeline_details.css", "timeline_moment.css", "metrics.css", "why.css", "sections.css", "panel.css", "print.css", "paper.css",
 )  # fmt: skip
 # In this order: the first one makes `haReport`, which holds what the scripts share.
@@ -72,6 +79,7 @@ LONGEST_STORY = 14  # steps that are shown without unfolding, unless the account
 MAX_ROWS = 1_000  # of a plain table
 MAX_FINDINGS = 60  # with a card of their own
 MAX_UNFOLDED_EVENTS = 12  # events: a table as short as this needs no folding
+MAX_TROUBLES = 3  # below a headline
 MAX_CARDS = 12  # of nodes, that are shown without unfolding
 
 
@@ -118,9 +126,8 @@ def render(
         postmortem_markdown=partial(text_of, say=language_of(language)),
         ticket_of=lambda tab: ticket.render(report.on_tab(tab), language),
         strip=strip_marks(report) if report.tabs else [],
-        picture_of=partial(picture_of, report),
-        parts_beside_picture=partial(parts_beside_picture, report),
-        has_only_circumstances=has_only_circumstances,
+        first_screen=first_screen,
+        banner_of=banner_of,
         downtime_text=downtime_text,
         services_text=services_text,
         offset_ms=int(offset.total_seconds() * 1000),
@@ -149,6 +156,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "short_title": short_title,
         "path": path_printer(folder),
         "marked": highlight_words,
+        "whole_options": whole_options,
         "anchor": row_of_line,
         "colour": colour,
         "further_reading": further_reading,
@@ -164,7 +172,6 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "event_table_rows": partial(event_table_rows, printed=printed, path=path_printer(folder), day=day),
         "fail_counts": partial(counts_by_node, counts=counts_by_resource(report.fail_counts)),
         "finding_id": finding_ids(report),
-        "nodes_of": partial(running_nodes, report),
         "below": findings_below(report),
         "finding_markdown": partial(finding_markdown, report=report, say=say),
         "sections_of": lambda finding: group_under_headings(numbered_steps(finding, report.node_names)),
@@ -180,6 +187,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "parts_beside_proof": parts_beside_proof,
         "differences": differences_table(report.differences),
         "most_cards": MAX_CARDS,
+        "most_troubles": MAX_TROUBLES,
     }
     return jinja
 
@@ -188,26 +196,11 @@ def findings_below(report: Report) -> FindingsBelow:
     """Return the findings other than the headlines; those that a headline links to are never left out."""
     advice = [finding for finding in report.findings_below if finding.claim.topic is Topic.RISK]
     folded = set(map(id, (*advice, *report.dormant_bugs)))
-    links = set(
-        map(
-            id,
-            (
-                *report.older_failures[:6],
-                *report.answer.findings,
-                *(finding for tab in report.tabs for finding in tab.findings[:4]),
-            ),
-        )
-    )
+    answers = report.answer, *(tab.answer for tab in report.tabs)
+    links = {id(finding) for answer in answers for finding in answer.findings[: MAX_TROUBLES + 1]}
     below = [finding for finding in report.findings_below if id(finding) not in folded]
     shown = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or id(finding) in links]
     return FindingsBelow(shown, advice, len(below) - len(shown))
-
-
-def running_nodes(report: Report, resource: str | None) -> list[str]:
-    """Return the nodes on which a status output shows a resource running."""
-    if not report.state.has_status:
-        return []
-    return [state.node for state in report.resources if state.runs and state.node and base_name(state.id) == resource]
 
 
 def finding_ids(report: Report) -> Callable[[Finding], str]:

@@ -60,25 +60,24 @@ def test_the_copy_for_a_ticket_is_report_md(browser, pages, name):
     assert browser.execute_script("return window.copied") == [file_next_to(pages[name], "report.md")]
 
 
-def copy_from(menu):
-    """Open the menu of a finding, and return the button with which it was copied."""
-    summary, button = found(menu, "summary, [data-copy]")
-    summary.click()
-    button.click()
-    return button
+def copy_findings(browser, section):
+    """Copy each finding whose button is to be seen, and return the buttons."""
+    buttons = seen(browser, f"{section} .opens [data-copy]")
+    for button in buttons:
+        button.click()
+    return buttons
 
 
 def test_each_finding_can_be_copied_with_its_proof_and_commands(browser, pages):
     opened(browser, pages["demo heartbeat"])
     browser.execute_script(CATCH)
     browser.execute_script(
-        "document.querySelectorAll('#findings details:not(.menu)').forEach((it) => (it.open = true))"
+        "document.querySelectorAll('#verdict .lines, #findings details').forEach((it) => (it.open = true))"
     )
-    buttons = [copy_from(menu) for menu in seen(browser, ".opens .menu")]
+    buttons = copy_findings(browser, ":is(#verdict, #findings)")
     browser.execute_script("scrollTo(0, 0)")
     found(browser, ".incidents a")[0].click()  # the earlier incident has its finding on its own tab
-    [earlier] = seen(browser, "#incident-1 .opens .menu")
-    buttons.append(copy_from(earlier))
+    buttons += copy_findings(browser, "#incident-1")
     copied = browser.execute_script("return window.copied")
     report = json.loads(file_next_to(pages["demo heartbeat"], "report.json"))
     findings = [report["findings"][int(button.get_attribute("data-copy").split("-")[1]) - 1] for button in buttons]

@@ -55,7 +55,7 @@ def box_of(browser, element):
 
 
 @pytest.mark.parametrize(
-    "claim", ["#verdict .role-fault a", "#story .error ~ .error a.place", "#timeline .lanes .mark.failed"]
+    "claim", ["#verdict .links .fault a", "#story .error ~ .error a.place", "#timeline .lanes .mark.failed"]
 )
 def test_the_logs_open_beside_a_claim_and_escape_returns_to_it(browser, address, claim):
     opened(browser, address)
@@ -75,7 +75,7 @@ def test_the_logs_open_beside_a_claim_and_escape_returns_to_it(browser, address,
 
 def test_escape_closes_a_menu_before_the_panel(browser, address):
     opened(browser, address)
-    seen(browser, "#verdict .role-fault a")[0].click()
+    seen(browser, "#verdict .links .fault a")[0].click()
     selected(browser)
     found(browser, "#exports summary")[0].click()
     press(browser, Keys.ESCAPE)
@@ -86,7 +86,7 @@ def test_escape_closes_a_menu_before_the_panel(browser, address):
 def test_on_a_phone_the_logs_open_below_the_claim(browser, address):
     opened(browser, address)
     resized(browser, 390, 800)
-    [link] = seen(browser, "#verdict .role-fault a")
+    [link] = seen(browser, "#verdict .links .fault a")
     link.click()
     selected(browser)
     clicked, panel, row = (box_of(browser, it) for it in (link, *seen(browser, "#events, .events .target")))

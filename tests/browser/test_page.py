@@ -94,12 +94,10 @@ def test_hostile_lines_do_nothing(browser, pages):
     assert any("\\u202etxt.exe" in line for line in lines(browser))
 
 
-def test_cause_remedy_verification_and_proof_stand_in_the_first_screen(browser, pages):
+def test_the_cause_the_first_command_and_the_deciding_line_are_on_the_first_screen(browser, pages):
     screen(browser, 1400, 900)
     browser.get(pages["demo nic"])
-    cards = found(browser, "#verdict .grid .card")
-    assert [card.text.split()[0].lower() for card in cards] == ["cause", "to", "proof"]  # "To fix the cause"
-    wanted = [cards[0], found(browser, ".remedy .command")[0], found(browser, ".evidence mark")[0]]
+    wanted = [seen(browser, selector)[0] for selector in (".explanation dd", ".remedy .command", ".deciding mark")]
     assert max(element.rect["y"] + element.rect["height"] for element in wanted) < 900
 
 

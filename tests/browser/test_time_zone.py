@@ -47,7 +47,7 @@ def times(browser):
     """Return the hours of all times that a reader sees, less those in quoted lines."""
     shown = texts(
         browser,
-        "header, h1, .answer, .parts, .tags, #timeline h2, .axis, .story, #failures td, #events td.when, footer",
+        "header, h1, .answer, .links, .parts, .tags, #timeline h2, .axis, .story, #failures td, #events td.when, footer",
     )
     shown += browser.execute_script("return [...document.querySelectorAll('.lanes title')].map((it) => it.textContent)")
     shown += browser.execute_script("return [...document.querySelectorAll('.second')].map((it) => it.ariaLabel)")

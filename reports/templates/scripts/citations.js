@@ -53,9 +53,9 @@ Promise.all([haReport.logView, haReport.fileView]).then(([view, files]) => {
 
   const linkIn = (label) => label.querySelector("a") ?? label.appendChild(made("a", "", ...label.childNodes));
 
-  for (const label of all("#verdict .links .label")) {
+  for (const label of all("#verdict .links .what")) {
     const { place } = label.dataset;
-    const ms = Date.parse(label.parentElement.querySelector(".stage time")?.dateTime);
+    const ms = Date.parse(label.parentElement.querySelector(".when time")?.dateTime);
     if (place && openerOf(place)) {
       linkIn(label).href = address.ofLine(place);
     } else if (view && !Number.isNaN(ms)) {

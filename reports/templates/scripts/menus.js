@@ -1,4 +1,4 @@
-// Closes a menu after a choice, a click elsewhere, or Escape. It stays open to say that something was copied.
+// Closes a menu after a choice, a click elsewhere, or Escape.
 "use strict";
 
 (() => {
@@ -6,7 +6,7 @@
 
   document.addEventListener("click", ({ target }) => {
     for (const menu of openMenus()) {
-      menu.open = menu.contains(target) && !target.closest("a, button:not([data-copy])");
+      menu.open = menu.contains(target) && !target.closest("button");
     }
   });
   document.addEventListener("keydown", ({ key }) => {

@@ -9,10 +9,10 @@
 
   const hashOf = (begin, end) => `#t=${iso(begin - AROUND_MS)}/${iso(end + AROUND_MS)}`;
 
-  // The time under the headline that is shown; NaN if it has none.
+  // The time of the headline that is shown; NaN if it has none.
   haReport.timeOfFailure = () => {
-    const dated = all("#verdict .tags :is(time, [data-time])").find((it) => !it.closest("[hidden]"));
-    return Date.parse(dated?.dateTime ?? dated?.dataset.time);
+    const shown = all(".first-screen").find((it) => !it.closest("[hidden]"));
+    return Date.parse(shown.dataset.time);
   };
   haReport.hashOf = hashOf;
   haReport.hasTimeline = document.getElementById("timeline") !== null;

@@ -8,9 +8,6 @@ from reports.html.page import MAX_FINDINGS, findings_below, render
 from tests.reports.sample_data import FAILED_START, NO_ROUTE, VERSION, cluster_data, log, nic_none, of_rule
 from tests.reports.samples import WEB
 
-LOST = of_rule(
-    NO_ROUTE, "node-lost", title="node02 was lost", resource=None, time=NO_ROUTE.time + timedelta(minutes=40)
-)
 OLD = NO_ROUTE.time - timedelta(days=3)
 STILL_LISTED = of_rule(NO_ROUTE, "failure-still-listed", severity="notice", title="still listed", time=OLD)
 
@@ -37,12 +34,9 @@ def test_a_failure_from_before_the_logs_never_leads():
         snapshots=[Snapshot("crm_mon.txt", "crm_mon-text", nodes=nodes, resources=running)],
     )
     made = build_report(made, [STILL_LISTED], version=VERSION)
-    assert (
-        made.headline.sentence
-        == "1 of 1 nodes online, 1 of 1 resources running; no failure is listed, but the files have no cluster messages from this period"
-    )
-    assert [finding._replace(observed=None) for finding in made.older_failures] == [STILL_LISTED]
-    assert "Older, still recorded:" in render(made)
+    assert made.headline.is_healthy
+    first, rest = render(made).split('<div id="machine">')
+    assert ["still listed" in part for part in (first, rest)] == [False, True]
 
 
 def test_the_page_has_cards_for_the_most_important_findings_only():
@@ -52,20 +46,9 @@ def test_the_page_has_cards_for_the_most_important_findings_only():
     assert "9 more findings are in report.json." in html
 
 
-def test_another_error_says_where_its_resource_runs_now():
-    made = report(NO_ROUTE, WEB._replace(resource="r_ip", time=NO_ROUTE.time))
-    html = render(made)
-    assert "It runs on node01." in html
-    assert "It runs on" not in render(report(NO_ROUTE, WEB._replace(time=NO_ROUTE.time)))
-
-
-def test_older_failures_are_errors_and_listed_failures_from_before_the_logs():
-    error, listed = WEB._replace(time=OLD), STILL_LISTED._replace(resource="db")
-    warning = WEB._replace(severity="warning", resource="mail", time=OLD)
-    assert report(NO_ROUTE, error, warning, listed, LOST).older_failures == (error, listed)
-
-
-def test_an_older_failure_to_which_the_headline_links_has_a_card_however_many_findings_there_are():
+def test_a_finding_to_which_the_answer_links_has_a_card_however_many_findings_there_are():
     many = [WEB._replace(title=f"web died {number}", time=NO_ROUTE.time) for number in range(MAX_FINDINGS + 2)]
-    old = STILL_LISTED._replace(resource="db")
-    assert findings_below(report(NO_ROUTE, *many, old)).shown == [*many[:MAX_FINDINGS], old]
+    made = report(NO_ROUTE, *many)
+    *others, last = made.findings_below
+    made.answer = made.answer._replace(sequels=(), other_troubles=(last,))
+    assert findings_below(made).shown == [*others[:MAX_FINDINGS], last]

@@ -10,7 +10,7 @@ import pytest
 from ha_report.cluster.model.core import InputFile, Source
 from ha_report.content.build_report import build_report
 from reports.content.report_data import ConfigurationRow
-from reports.html.markup import breakable, highlight_words, message_html, prose, time_element
+from reports.html.markup import breakable, highlight_words, message_html, phrase, prose, time_element, whole_options
 from reports.html.page import SCRIPTS, STYLES, render
 from tests.reports.html.parsed_page import Page
 from tests.reports.sample_data import (
@@ -109,27 +109,6 @@ def test_a_crowded_timeline_says_where_the_rest_is():
     assert 'href="events.csv"' in html
 
 
-def first_section(html):
-    """Return the part of a page that tells the verdict."""
-    after = re.search('<section id="(?!verdict)', html).start()
-    return html[html.index('<section id="verdict"') : after]
-
-
-def test_what_else_went_wrong_stands_with_the_verdict():
-    other = NO_ROUTE._replace(title="r_db could not start", resource="r_db")
-    advice = other._replace(title="Fencing is off", severity="warning")
-    section = first_section(render(build_report(nic_none(), [NO_ROUTE, advice, other], version=VERSION)))
-    assert '<a href="#finding-3">r_db could not start</a>' in section
-    assert "Fencing is off" not in section
-
-
-def test_of_many_that_went_wrong_three_stand_with_the_verdict():
-    others = [NO_ROUTE._replace(title=f"r_{number} could not start") for number in range(5)]
-    section = first_section(render(build_report(nic_none(), [NO_ROUTE, *others], version=VERSION)))
-    assert section.count("could not start</a>") == 3
-    assert '<a href="#findings">2 more findings</a>' in section
-
-
 @pytest.mark.parametrize(("number", "folded"), [(12, False), (13, True)])
 def test_a_few_events_are_not_folded_away(number, folded):
     routine = [event(second, f"x {second}", kind="controller-state") for second in range(1, number)]
@@ -202,6 +181,7 @@ def test_the_deciding_words_are_marked_to_the_end_of_their_last_word():
     [
         (prose("set `nic` <now>"), "set <code>nic</code> &lt;now&gt;"),
         (prose(None), ""),
+        (whole_options(phrase("ran rm -f <a-b>")), 'ran rm <span class="nowrap">-f</span> &lt;a-b&gt;'),
         (message_html("ok | call=<1>"), 'ok<span class="soft"> | call=&lt;1&gt;</span>'),
         (message_html(" ok| a=1"), 'ok<span class="soft">| a=1</span>'),
         (message_html("a||b"), "a||b"),
