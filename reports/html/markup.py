@@ -101,7 +101,7 @@ def unbroken(command: str) -> Markup:
 
 def whole_options(sentence: Markup) -> Markup:
     """Return a sentence marked up so that browsers do not wrap the options of a command at their hyphens."""
-    return Markup(_OPTION.sub(r'<span class="nowrap">\g<0></span>', sentence))  # noqa: S704 -- it is escaped already
+    return Markup(_OPTION.sub(r'<span class="nowrap">\g<0></span>', str(sentence)))  # noqa: S704 -- it is escaped already
 
 
 @lru_cache(maxsize=4096)  # one line is often shown in the context of several others

@@ -16,7 +16,7 @@ from markupsafe import Markup
 
 from ha_report.cluster.model.core import Source
 from ha_report.results.finding import Finding, Topic
-from ha_report.times import local
+from ha_report.times import is_known, local
 from ha_report.wording.phrases import offset_text
 from reports.content.differences_table import differences_table
 from reports.content.node_cards import counts_by_node, counts_by_resource
@@ -130,6 +130,7 @@ def render(
         banner_of=banner_of,
         downtime_text=downtime_text,
         services_text=services_text,
+        is_zone_known=is_known(report.zone),
         offset_ms=int(offset.total_seconds() * 1000),
     )
 

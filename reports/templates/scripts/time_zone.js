@@ -24,11 +24,11 @@
   };
   const cluster = { key: "cluster", offset: Number(page.offset), name: page.zone };
   const reader = -new Date(times[0]?.at ?? Date.now()).getTimezoneOffset() * MINUTE;
-  const zones = [
-    cluster,
+  const otherZones = [
     { key: "utc", offset: 0, name: "UTC" },
     { key: "reader", offset: reader, name: nameOf(reader) },
   ];
+  const zones = control.disabled ? [cluster] : [cluster, ...otherZones]; // times of an unknown zone cannot be converted
   const distinct = zones.filter((zone, number) => zones.findIndex(({ offset }) => offset === zone.offset) === number);
 
   // Times in texts
