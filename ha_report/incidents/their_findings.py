@@ -30,7 +30,10 @@ def is_asked_for(whole: ClusterData, finding: Finding) -> bool:
 
 
 def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[int | None, list[Finding]]:
-    """Return the findings of each incident in their order, and their causes; under None, those of no incident."""
+    """Return the findings of each incident in their order, and their causes; under None, those of no incident.
+
+    An outage that has neither a trouble nor a finding of its own gets the findings that keep its services down.
+    """
     by_number: dict[int | None, list[Finding]] = {}
     for finding in findings:
         numbers = [incident.number for incident in incidents_about(data, finding)]
@@ -38,6 +41,10 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
         for number in numbers[:-1]:
             by_number.setdefault(number, []).append(own.get(number, finding))
         by_number.setdefault(numbers[-1] if numbers else None, []).append(finding)
+    for incident in incidents_of(data):
+        if incident.lasts and not incident.troubles and incident.number not in by_number:
+            down = {fact.resource for outage in incident.outages for fact in outage.facts}
+            by_number[incident.number] = [each for each in findings if not down.isdisjoint(each.claim.outages)]
     by_claim = {finding.claim.number: finding for finding in findings}
     for number, own_findings in by_number.items():
         if number is not None:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from ha_report.results.finding import Aspect, Finding
 from ha_report.translation import Phrase
 from reports.content.report_data import Report
-from reports.findings.evidence_parts import MOST_CLUES, with_clues
+from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import labelled_parts, parts_not_in_account, parts_not_in_state_lines, row_title
 from reports.findings.remedy_steps import RemedyStep, numbered
 from reports.incident_list.account_rows import event_rows
@@ -32,7 +32,7 @@ MAX_LINES = 40
 MAX_OTHER_FINDINGS = 3  # besides those that keep a service down
 MAX_OUTAGE_FINDINGS = 20
 MAX_NOTES = 3
-_FEWEST_CLUES = 3
+MOST_CLUES, _FEWEST_CLUES = 6, 3
 _CITING_ASPECTS = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)  # their parts are printed with their places
 _ESSENTIAL_ASPECTS = frozenset({Aspect.CAUSE, *_CITING_ASPECTS})
 

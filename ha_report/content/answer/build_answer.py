@@ -34,8 +34,8 @@ def short_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         risk_lines=remaining_risk_lines(data, state, incident),
         headline=headline,
         sequels=tuple(sequels_of(data, choice.subject, headline.finding)),
+        other_troubles=_other_troubles(data, choice, headline),
     )
-    answer = _with_other_troubles(data, answer, choice)
     return _with_ways_back(answer, choice)
 
 
@@ -45,7 +45,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
 
     answer, subject = short_answer(data, choice, findings, state), choice.subject
     answer = answer._replace(
-        other_incidents=_other_incidents_sentence(data, findings, subject.incident),
+        other_incidents=_other_incidents_sentence(data, findings, answer),
         gaps=tuple(_gaps(findings, answer)),
     )
     own, extra, has_lost_writes = _findings_with_steps(answer, subject), AccountSteps(), False
@@ -96,41 +96,36 @@ def _runs_where_it_failed(data: ClusterData, finding: Finding | None) -> bool:
     return finding.node in resource_location(data, finding.resource).running
 
 
-def _with_other_troubles(data: ClusterData, answer: Answer, choice: Choice) -> Answer:
-    """Add the cause of each other trouble that goes on.  If nothing is the headline, any finding may be the clue."""
-    if choice.subject == Subject() and not answer.headline.is_healthy:
-        return answer._replace(
-            other_troubles=tuple(each for each in choice.considered if not each.claim.is_about_future)
-        )
-    causes = []
-    for subject in choice.others:
-        fault = finding_on_fault(data, subject)
-        sequels = [sequel.finding for sequel in sequels_of(data, subject, fault)]
-        causes += [each for each in (fault, *sequels) if each and each.claim.outages] or [
-            fault or next(iter(sequels), None)
-        ]
-    shown = {id(each) for each in (*choice.subject.findings, None)}
-    return answer._replace(
-        other_troubles=tuple({id(each): each for each in causes if each and id(each) not in shown}.values())
-    )
+def _other_troubles(data: ClusterData, choice: Choice, headline: Headline) -> tuple[Finding, ...]:
+    """Return the causes of the other troubles that go on.  If nothing is the headline, any finding may be the clue."""
+    if choice.subject == Subject() and not headline.is_healthy:
+        return tuple(each for each in choice.considered if not each.claim.is_about_future)
+    own = set(map(id, choice.subject.findings))
+    causes = (finding for subject in choice.others for finding in _main_causes(data, subject))
+    return tuple({id(finding): finding for finding in causes if id(finding) not in own}.values())
+
+
+def _main_causes(data: ClusterData, subject: Subject) -> list[Finding]:
+    """Return the findings of a subject that keep a service down, or else the first that is not over."""
+    fault = finding_on_fault(data, subject)
+    findings = [*filter(None, [fault]), *(sequel.finding for sequel in sequels_of(data, subject, fault))]
+    unresolved = [finding for finding in findings if finding.claim.over_us is None]
+    return [finding for finding in unresolved if finding.claim.outages] or unresolved[:1]
 
 
 def _with_ways_back(answer: Answer, choice: Choice) -> Answer:
     """Add the findings of earlier incidents without whose steps a service would stay down, as after a leftover ban."""
-    own = [*choice.subject.findings, *answer.other_troubles]
+    incident, own = choice.subject.incident, [*choice.subject.findings, *answer.other_troubles]
     restored = {name for finding in own if restores_service(finding) for name in finding.claim.outages}
-    down = (
-        {fact.resource for outage in choice.subject.incident.outages for fact in outage.facts}
-        if choice.subject.incident
-        else set()
-    )
-    for finding in choice.considered:
-        if restores_service(finding) and not restored.issuperset(finding.claim.outages):
-            restored.update(finding.claim.outages)
-            if down.isdisjoint(finding.claim.outages):
-                answer = answer._replace(other_troubles=(*answer.other_troubles, finding))
-            else:
-                answer = answer._replace(sequels=(*answer.sequels, Sequel(Phrase("Still in the way"), finding)))
+    down = {fact.resource for outage in incident.outages for fact in outage.facts} if incident else set()
+    for finding in filter(restores_service, choice.considered):
+        if restored.issuperset(finding.claim.outages):
+            continue
+        restored.update(finding.claim.outages)
+        if down.isdisjoint(finding.claim.outages):
+            answer = answer._replace(other_troubles=(*answer.other_troubles, finding))
+        else:
+            answer = answer._replace(sequels=(*answer.sequels, Sequel(Phrase("Still in the way"), finding)))
     return answer
 
 
@@ -142,22 +137,23 @@ def _findings_with_steps(answer: Answer, subject: Subject) -> list[Finding]:
     return list({id(finding): finding for finding in findings if finding}.values())
 
 
-def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], own: Incident | None) -> str | None:
-    """Return the headline of the only other incident, or how many there are."""
-    others = [each for each in incidents_of(data) if own is None or each.number != own.number]
+def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], answer: Answer) -> str | None:
+    """Return how many incidents there are, or the headline of the only other one, unless the answer has that."""
+    others = [each for each in incidents_of(data) if each.number != answer.incident]
     if len(others) > 1:
-        return Phrase(
-            "The files show {count} incidents; choose one with --incident N.", count=f"{len(incidents_of(data)):,}"
-        )
-    if not others or others[0].lasts or others[0].begin.time_us is None:  # one that lasts is on the screen
+        count = f"{len(incidents_of(data)):,}"
+        return Phrase("The files show {count} incidents; choose one with --incident N.", count=count)
+    if not others or others[0].lasts or (time_us := others[0].begin.time_us) is None:
         return None
-    other = others[0]
-    headline = headline_of(data, Subject(other, findings_by_number(data, findings).get(other.number, ())))
-    return headline and Phrase(
+    number = others[0].number
+    headline = headline_of(data, Subject(others[0], findings_by_number(data, findings).get(number, ())))
+    if headline is None or any(finding is headline.finding for finding in answer.findings):
+        return None
+    return Phrase(
         "Another incident, at {time}: {title} (--incident {number}).",
-        time=time_formatter(data)(others[0].begin.time_us),
+        time=time_formatter(data)(time_us),
         title=headline.sentence,
-        number=str(other.number),
+        number=str(number),
     )
 
 

@@ -12,6 +12,7 @@ from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Basis, Finding
 from ha_report.translation import Phrase
+from ha_report.wording.times import is_vague
 from reports.incident_list.entry_texts import phase_text
 from reports.summary.answer_data import StateLine
 
@@ -29,6 +30,8 @@ def events_of(
         for link, finding in account.explained_links
         if not _is_said_above(ExplainedLink(link, finding), stated, shown_ids)
     ]
+    if len(links) == 1 and links[0].role is LinkRole.FAULT and is_vague(links[0].time):
+        return ()  # it would repeat the headline, and not even date it
     return tuple(main_links(links, MAX_EVENTS))
 
 

@@ -11,7 +11,7 @@ from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import explanatory_findings, fault_finding, is_about_fault, root_of
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.course import course_of
-from ha_report.results.finding import Depth, Finding
+from ha_report.results.finding import Depth, Finding, Topic
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import Statement
@@ -32,8 +32,10 @@ def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
         return Headline(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
     if subject.incident is None:
         return None
-    opening = opening_statement(account_of(data, subject.incident, (), course_of(data, subject.incident)))
-    return Headline(opening.text, "error", None, None, None, quotes(data, opening.sources))
+    account = account_of(data, subject.incident, (), course_of(data, subject.incident))
+    opening = opening_statement(account)
+    is_bare_outage = account.fault.link.is_outage and not account.course.obstacles  # its source is a whole status
+    return Headline(opening.text, "error", None, None, None, () if is_bare_outage else quotes(data, opening.sources))
 
 
 def opening_statement(account: IncidentAccount) -> Statement:
@@ -62,7 +64,8 @@ def sequels_of(data: ClusterData, subject: Subject, fault: Finding | None) -> It
         if not is_about_fault(data, subject.incident, finding):
             yield Sequel(Phrase("Still in the way") if finding.claim.outages else Phrase("Then"), finding)
         elif explains_more and root_of(finding, subject.findings) is not fault:  # else it retells the headline
-            yield Sequel(Phrase("Also"), finding)
+            is_obstacle = finding.claim.topic is Topic.HELD_BACK
+            yield Sequel(Phrase("Still in the way") if is_obstacle else Phrase("Also"), finding)
 
 
 def _unresolved(findings: Sequence[Finding], fault: Finding | None) -> list[Finding]:

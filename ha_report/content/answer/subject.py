@@ -5,10 +5,13 @@ from itertools import chain
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import LONG_AGO, QUICK_RECOVERY
 from ha_report.content.answer.healthy_headline import is_healthy, signs_of_trouble
-from ha_report.facts.model import FactKind, order_of
+from ha_report.content.answer.remaining_risks import resources_without_replica
+from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
+from ha_report.history.absences import Onset
 from ha_report.history.last_state import is_node_up
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.service_state_model import ServiceState
@@ -61,8 +64,10 @@ def choose_subject(
         candidates.other_past_troubles(),
         candidates.notices(),
     )
-    subject = next(subjects, Subject())
-    others = {id(each.findings): each for each in (*urgent, *candidates.errors_outside_incidents())}
+    subject, errors = next(subjects, Subject()), list(candidates.errors_outside_incidents())
+    if not subject.findings and errors:  # no rule explains the incident, and such an error may be its cause
+        subject = errors[0]
+    others = {id(each): each for each in (*urgent, *errors)}
     return Choice(subject, [each for each in others.values() if each is not subject], candidates.findings)
 
 
@@ -89,13 +94,12 @@ class _Candidates:
 
     def lasting(self) -> Iterator[Subject]:
         """A service is down, a service is in doubt, or a node is lost.  A ban that is left over does not count."""
-        incidents = [each for each in self._latest_first if each.lasts or _has_lost_node(self._data, each)]
-        incidents.sort(key=lambda each: (not _keeps_service_down(each), not each.lasts))
-        for incident in incidents:
-            if incident.lasts:
-                yield self._incidents[incident.number]
-        yield from self._of(each for each in self.findings if each.claim.outages and id(each) in self._outside)
-        yield from (self._incidents[incident.number] for incident in incidents if not incident.lasts)
+        lasting = sorted((each for each in self._latest_first if each.lasts), key=_is_only_in_doubt)
+        subjects = [self._incidents[each.number] for each in lasting]
+        yield from subjects
+        explained = {name for subject in subjects for finding in subject.findings for name in finding.claim.outages}
+        yield from self._of(each for each in self.findings if not explained.issuperset(each.claim.outages))
+        yield from (self._incidents[each.number] for each in self._latest_first if _has_lost_node(self._data, each))
 
     def harming_a_running_service(self) -> Iterator[Subject]:
         """It keeps failing its checks or repeating an error, or has no usable replica."""
@@ -104,11 +108,16 @@ class _Candidates:
             if failed := flapping.intersection(fact.resource for fact in incident.troubles):
                 flapping -= failed
                 yield self._incidents[incident.number]
-        yield from self._of(filter(_harms_service, self._present()))
+        without_replica = resources_without_replica(self._data)
+        for finding in self._present():
+            has_cost_replica = finding.severity == "error" and base_name(finding.resource or "") in without_replica
+            if has_cost_replica or _harms_service(finding):
+                yield from self._of([finding])
 
     def past_interruptions(self) -> Iterator[Subject]:
         """The incidents that interrupted a service or lost a node."""
-        return (self._incidents[each.number] for each in self._past_incidents() if _was_disruptive(each))
+        subjects = (self._incidents[each.number] for each in self._past_incidents() if _was_disruptive(each))
+        return (each for each in subjects if not _is_unexplained_trouble(each))
 
     def other_present_troubles(self) -> Iterator[Subject]:
         """Such as a broken fence device, or maintenance mode."""
@@ -155,8 +164,8 @@ class _Candidates:
 
 
 def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> bool:
-    """Say whether an incident lasts, left a service without a replica, or has a failure that the CIB still records."""
-    if incident.lasts or _has_lost_node(data, incident):
+    """Say whether an incident lasts, left a node or a replica missing, or has a failure that the CIB still records."""
+    if incident.lasts or any(fact.kind is FactKind.ABSENT and fact.lasts for fact in incident.troubles):
         return True
     if any(each.claim.over_us is None and _harms_service(each) for each in findings):
         return True
@@ -170,14 +179,24 @@ def _last_trouble_us(incident: Incident) -> tuple[int, int]:
     return max(times_us, default=incident.begin.time_us or 0), -(incident.number or 0)
 
 
-def _keeps_service_down(incident: Incident) -> bool:
+def _is_only_in_doubt(incident: Incident) -> bool:
     lasting = (fact for outage in incident.outages for fact in outage.facts if fact.lasts)
-    return any(fact.kind is not FactKind.UNSEEN for fact in lasting)
+    return all(fact.kind is FactKind.UNSEEN for fact in lasting)
+
+
+def _is_loss(trouble: Fact) -> bool:
+    """Say whether a node was lost.  One that is simply offline may have been shut down long ago."""
+    return trouble.kind in _LOSSES and trouble.how != Onset.UNKNOWN.value
+
+
+def _is_unexplained_trouble(subject: Subject) -> bool:
+    """Say whether no rule found fault with an incident's troubles, so that they may be harmless."""
+    return not subject.findings and subject.incident is not None and bool(subject.incident.troubles)
 
 
 def _has_lost_node(data: ClusterData, incident: Incident) -> bool:
     """Say whether a node that an incident took out of the cluster is known to be away still."""
-    absences = (fact for fact in incident.troubles if fact.kind is FactKind.ABSENT and fact.lasts)
+    absences = (fact for fact in incident.troubles if fact.kind is FactKind.ABSENT and fact.lasts and _is_loss(fact))
     return any(fact.node and is_node_up(data, fact.node) is not True for fact in absences)
 
 
@@ -185,7 +204,7 @@ def _was_disruptive(incident: Incident) -> bool:
     if not incident.troubles:  # a short stop for no visible reason is most likely a move that somebody asked for
         was_long = any((outage.length.earliest_us or 0) >= QUICK_RECOVERY for outage in incident.outages)
         return was_long and not incident.may_be_planned
-    return bool(incident.outages) or any(fact.kind in _LOSSES for fact in incident.troubles)
+    return bool(incident.outages) or any(map(_is_loss, incident.troubles))
 
 
 def _harms_service(finding: Finding) -> bool:

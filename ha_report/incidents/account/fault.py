@@ -80,9 +80,10 @@ def explanatory_findings(findings: Sequence[Finding]) -> list[Finding]:
 
 
 def _weakness(finding: Finding) -> tuple[int, ...]:
-    """Prefer an error, then what keeps a service down, then the surer cause, and then the earlier trouble."""
+    """Prefer an error, a failure to a setting, what keeps a service down, the surer cause, and the earlier trouble."""
     return (
         SEVERITIES.index(finding.severity),
+        finding.claim.topic is Topic.HELD_BACK,
         not finding.claim.outages,
         finding.claim.depth is Depth.QUOTATION,
         finding.basis is Basis.NONE,
