@@ -15,7 +15,7 @@ from ha_report.results.finding import Finding
 from ha_report.times import instant
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
-from reports.findings.remedy_steps import EFFECTS, remedy_and_verification_steps, remedy_steps
+from reports.findings.remedy_steps import EFFECTS, numbered_steps, remedy_steps
 from reports.terminal.finding import command_line, explanation_lines, step_lines
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line
@@ -176,8 +176,8 @@ class WhyText:
                 self._terminal.paint(f"  {one_line(source.file)}:{source.line}", "soft")
                 for source in finding.evidence[:3]
             ]
-            for number, step in enumerate(remedy_and_verification_steps(finding, self._nodes)[0], 1):
-                lines += step_lines(step._replace(number=number), self._terminal)
+            steps = (step for step in numbered_steps(finding, self._nodes) if step.kind != "verify")
+            lines += (line for step in steps for line in step_lines(step, self._terminal))
             lines.append("")
         return "\n".join(lines[:-1])
 

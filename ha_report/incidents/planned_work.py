@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from ha_report.cluster.changes.model import CONFIGURATION_KINDS, RULE
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
-from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex
+from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_of
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ORDERLY_STOP, ROUNDING, SETTLED
 from ha_report.facts.all_facts import facts_during, facts_of
@@ -69,9 +69,18 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
         return None
     family = family_of(data, str(stop.resource))
     for _, request in reversed(_requests(data).overlapping(max(since_us, first_us), last_us)):
-        if request.resource is None or family_of(data, request.resource) == family:
+        concerns_service = request.resource is None or family_of(data, request.resource) == family
+        if concerns_service and (change or not _set_nothing_off(data, request, stop)):
             return request
     return change
+
+
+def _set_nothing_off(data: ClusterData, request: Fact, stop: Fact) -> bool:
+    """Say whether the scheduler had already run after an edit, and had seen no reason for the stop."""
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    if decision is None or request.kind is not FactKind.CHANGED:
+        return False
+    return bool(between(events_of(data, "transition-calculated"), order_of(request), decision.time_us - CLOCK_SKEW))
 
 
 def _standby_behind(data: ClusterData, stop: Fact) -> Fact | None:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.results.finding import Aspect, Finding
+from ha_report.times import is_known
 from ha_report.translation import Phrase
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts
@@ -153,6 +154,8 @@ def lines_command(report: "Report", arguments: Sequence[str], terminal: Terminal
     """Yield the command that prints the logs around a trouble whose cause is not confirmed."""
     if not arguments or (time := report.time_to_look_at) is None:
         return
+    if not is_known(report.zone):
+        time = time.replace(tzinfo=None)
     moment = time.isoformat(timespec="seconds").replace("+00:00", "Z")
     command = shlex.join(("ha-report", "lines", *arguments, "--unusual", "--around", moment))
     if command.isprintable():

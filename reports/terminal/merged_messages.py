@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.logs.reader.message import LogMessage
-from ha_report.times import instant
+from ha_report.times import instant, is_known
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line, visible
 from reports.text.local_times import in_zone
@@ -52,7 +52,8 @@ def text_lines(
     rows: Iterable[Landmark | ShownMessage] = merge(landmarks, messages, key=attrgetter("time_us"))
     for row in rows:
         time = _written_time(row.time_us, zone)
-        if (day := f"{time[:10]} UTC{time[23:]}") != last_day:
+        day = f"{time[:10]} UTC{time[23:]}" if is_known(zone) else time[:10]
+        if day != last_day:
             legend = terminal.say("{day}; * marks unusual lines, ! those that report trouble", day=day)
             yield terminal.paint(legend, "head")
             if last_day is None:

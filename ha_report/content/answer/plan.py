@@ -24,7 +24,8 @@ def plan_of(own: Sequence[Finding], others: Sequence[Finding], extra: AccountSte
     remedies = [_Remedy(finding) for finding in own]
     further = [_Remedy(finding) for finding in others]
     ways_back = [*_way_back(remedies, undoing), *chain.from_iterable(_way_back([each], ()) for each in further)]
-    fixes = chain.from_iterable(each.of_kind("fix") for each in remedies[:_MAX_FINDINGS_TO_FIX])
+    unresolved_first = sorted(remedies[:_MAX_FINDINGS_TO_FIX], key=lambda each: each.finding.claim.over_us is not None)
+    fixes = _with_releases_last([step for each in unresolved_first for step in each.of_kind("fix")])
     checks = chain.from_iterable(
         each.of_kind("verify") for each in sorted(remedies, key=lambda each: not each.restoring)
     )
@@ -88,6 +89,15 @@ def _removal_of_causes(remedies: Sequence[_Remedy], restoring: Sequence[Finding]
         is_in_the_way = bool(finding.claim.outages) or finding.claim.number in causes
         if is_in_the_way and finding.basis.names_cause and not remedy.restoring:
             yield from remedy.of_kind("fix")[:1]
+
+
+def _with_releases_last(steps: Sequence[PlannedStep]) -> Iterator[PlannedStep]:
+    """Drop a clean-up or the like that comes again later, as it relies on the steps in between."""
+    for index, step in enumerate(steps):
+        later = {command for each in steps[index + 1 :] for command in each.commands}
+        only_releases = bool(step.commands) and all(getattr(command, "resumes", False) for command in step.commands)
+        if not (only_releases and later.issuperset(step.commands)):
+            yield step
 
 
 def _with_equal_sentences_joined(steps: Sequence[PlannedStep]) -> list[PlannedStep]:

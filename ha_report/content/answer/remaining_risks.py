@@ -103,11 +103,23 @@ def _drbd_risk_lines(state: ServiceState) -> Iterator[StateLine]:
 
 
 def _lacks_replica(data: ClusterData, name: str) -> bool:
-    """Return whether each other instance is stopped, has failed, or has a negative promotion score."""
+    """Return whether only the promoted instance is fit to serve."""
     instances = states_of(data, name)
     running = (row for row in instances if row.runs and not row.failed)
-    scores = ((row, data.attributes.get(row.node or "", {}).get(f"master-{name}", "")) for row in running)
-    return len(instances) > 1 and sum(row.role in PROMOTED or not score.startswith("-") for row, score in scores) == 1
+    return (
+        len(instances) > 1 and sum(row.role in PROMOTED or _can_take_over(data, name, row.node) for row in running) == 1
+    )
+
+
+def _can_take_over(data: ClusterData, name: str, node: str | None) -> bool:
+    """Say whether an instance has the data, and a promotion score now or once the primary is gone."""
+    from ha_report.copies.drbd_health import diskless_nodes  # noqa: PLC0415 - only with replication
+    from ha_report.copies.takeover import competes_after_loss  # noqa: PLC0415 - only with replication
+
+    if node is None:
+        return True
+    is_barred = data.attributes.get(node, {}).get(f"master-{name}", "").startswith("-")
+    return node not in diskless_nodes(data, name) and (not is_barred or competes_after_loss(data, name, node))
 
 
 def _quorum_risk_lines(data: ClusterData) -> Iterator[StateLine]:

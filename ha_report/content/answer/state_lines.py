@@ -290,12 +290,12 @@ def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     if state.time_us is None:
         return
     # With its date, as nobody knows how old a report is when it is read.
-    time = TimeWord(state.confirmed_us or state.time_us, dated=True)
+    time = Phrase.joined([TimeWord(state.confirmed_us or state.time_us, dated=True), _zone_name(data)])
     if state.has_status:
-        yield StateLine("source", None, Phrase("as of {time} {zone}", time=time, zone=data.zone.tzname(None)))
+        yield StateLine("source", None, Phrase("as of {time}", time=time))
     else:
-        yield StateLine(
-            "source",
-            None,
-            Phrase("from logs up to {time} {zone}; no crm_mon output was read", time=time, zone=data.zone.tzname(None)),
-        )
+        yield StateLine("source", None, Phrase("from logs up to {time}; no crm_mon output was read", time=time))
+
+
+def _zone_name(data: ClusterData) -> str:
+    return (data.zone.tzname(None) or "") if data.has_zone else ""
