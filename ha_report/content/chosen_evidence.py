@@ -83,7 +83,7 @@ def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[
     if name in ("unusual", "waited") and finding.basis is Basis.STATED and _rests_on_own_log(finding):
         return []
     if not finding.is_cause_settled:
-        return [*telling, *_idle_remarks(name, finding, evidence)]
+        return [*telling, *_minor_clues(name, finding, evidence)]
     if name == "waited":
         return telling
     culprit = finding.claim.faulty or ""
@@ -108,15 +108,16 @@ def _rests_on_own_log(finding: Finding) -> bool:
     return any(line.file.endswith(SERVICE_LOGS_FILE) for line in lines)
 
 
-def _idle_remarks(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
-    """Return the best minor clues of a part.  They are worth reading only if neither the service nor its agent complains."""
-    if finding.basis.names_cause or name in ("done", "differs"):
+def _minor_clues(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
+    """Return the best minor clues of a part, if the cause is open: what people did, and remarks where nothing complains."""
+    if finding.basis.names_cause or name == "differs":
         return []
+    minor = sorted((clue for clue in evidence.parts[name] if clue.is_minor), key=lambda clue: clue.rank)
+    if name == "done":
+        return [clue for clue in minor if clue.is_by_person][:_MINOR_CLUES]
     has_complaint = any(not clue.is_minor and clue.program != "systemd" for clue in evidence.said)
-    if has_complaint and not (name == "said" and finding.basis is Basis.NONE and not finding.open_question):
-        return []
-    minor = (clue for clue in evidence.parts[name] if clue.is_minor)
-    return sorted(minor, key=lambda clue: clue.rank)[:_MINOR_CLUES]
+    is_unexplained = finding.basis is Basis.NONE and not finding.open_question
+    return minor[:_MINOR_CLUES] if not has_complaint or (name == "said" and is_unexplained) else []
 
 
 def _without_repeats(clues: Sequence[Clue], finding: Finding) -> list[Clue]:

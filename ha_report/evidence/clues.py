@@ -18,6 +18,7 @@ from ha_report.times import instant
 _PLAIN_EXIT = lazy_compile(
     r"code=exited,? status=1?\d?\d\b|Failed with result|Deactivated successfully|: Succeeded"
 )  # systemd's own codes begin at 200
+_PLACE_IN_SETTINGS = lazy_compile(r"(?i)/etc/[\w./-]{1,200}(?::\d+\b|\W{1,3}(?:at |on )?line \d)")
 MAX_CLUES = 12  # of a part
 _WEIGHT_OF_REASON = 1.5  # in levels: a warning with a reason says more than an error without one
 _MAX_LINES = 8  # of a message: its first and its last ones
@@ -50,6 +51,8 @@ def _is_telling(message: LogMessage, text: str) -> bool:
     if is_addition(message):
         return False
     if gravity_of(message) >= Gravity.ERROR and clarity(text) >= Clarity.TROUBLE:
+        return True
+    if gravity_of(message) > Gravity.CHATTER and _PLACE_IN_SETTINGS.search(text):
         return True
     if message.resource and message.level in ("info", "debug"):
         return clarity(text) >= Clarity.REASON
@@ -102,8 +105,9 @@ def _with_chatter_as_minor(messages: Sequence[LogMessage]) -> list[Clue]:
     def is_outweighed(message: LogMessage) -> bool:
         if is_clients_complaint(message.text):
             return bool(telling)
-        is_remark = gravity_of(message) is Gravity.CHATTER and clarity(message.text.partition("\n")[0]) < Clarity.EVENT
-        return has_error and is_remark
+        words = message.text.partition("\n")[0]
+        has_reason = clarity(words) >= Clarity.EVENT and is_complaint(words)
+        return has_error and gravity_of(message) is Gravity.CHATTER and not has_reason
 
     return [clue._replace(is_minor=True) if is_outweighed(message) else clue for message, clue in pairs]
 

@@ -16,7 +16,9 @@ from ha_report.cluster.nodes.access_results import DIRECTORY, NOT_EMPTY, need_te
 from ha_report.cluster.nodes.node_differences import KINDS, differences_of
 from ha_report.cluster.nodes.node_lookups import full_file_system, mount_of
 from ha_report.cluster.nodes.node_paths import (
+    cluster_mounts,
     has_fixed_content,
+    is_below,
     is_log_path,
     is_volatile,
     owner_and_mode_of,
@@ -173,6 +175,8 @@ class _Comparison:
     def _status_sentence(self, own: PathStatus, other: PathStatus) -> Phrase | None:
         path, peer = own.path, self.peer
         if own.exists != other.exists:
+            if is_below(path, *cluster_mounts(self.data)):  # it exists only where that is mounted
+                return None
             parent = _status(self.data, self.node, posixpath.dirname(path))
             is_made_by_service = is_volatile(path) or (not has_fixed_content(path) and other.kind != "directory")
             is_made_by_service |= own.kind == "directory"

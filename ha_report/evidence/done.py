@@ -91,7 +91,8 @@ def _changes(
         if is_about_it or change.time_us >= period.begin_us - look_back_us:
             is_telling = is_about_it or (is_on_node and change.time_us >= period.begin_us)
             proof = tuple(map(data.quotes.evidence, change.sources[:2]))
-            yield Clue(change.what, proof, instant(change.time_us), is_minor=not is_telling)
+            is_by_person = change.user is not None
+            yield Clue(change.what, proof, instant(change.time_us), is_minor=not is_telling, is_by_person=is_by_person)
 
 
 def _is_of_other_failure(data: ClusterData, words: str, period: TimeRange) -> bool:

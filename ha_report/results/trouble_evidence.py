@@ -18,6 +18,7 @@ class Clue(NamedTuple):
     place: int | None = None  # among the clues that outputs show with a finding, the best first; None: not shown
     node: str | None = None  # that logged it, if the trouble is on several nodes
     is_change: bool = False  # it differs from how it was before, not from another node
+    is_by_person: bool = False  # which ties it to the trouble, even if it is minor
 
 
 class TroubleEvidence(NamedTuple):

@@ -79,6 +79,16 @@ def test_an_error_below_a_banner_is_quoted_with_its_culprit(diagnose):
     assert len([text for text in screen(finding) if "purpel" in text]) == 1, screen(finding)
 
 
+def test_a_line_that_points_into_the_configuration_is_shown_beside_the_error(diagnose):
+    own = [(901, "load: /etc/shop/prices:7: two prices for tea"), (901, "ERROR: loading the prices failed")]
+    assert any("/etc/shop/prices:7" in text for text in screen(diagnose(started(900, result="error"), own)))
+
+
+def test_what_a_person_did_is_shown_while_the_cause_is_open(diagnose):
+    command = line(600, "sudo[7]:  mara : PWD=/ ; USER=root ; COMMAND=/usr/sbin/update-ca-certificates")
+    assert any("mara ran" in text for text in screen(diagnose([command, *started(900, result="error")])))
+
+
 def test_a_reason_outranks_the_signal_and_a_client_does_not(diagnose):
     killed = "[7] LOG:  server process (PID 9) was terminated by signal {}"
     panic = diagnose(

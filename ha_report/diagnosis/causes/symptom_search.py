@@ -93,7 +93,9 @@ def _wait_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     """Return the row for what the service says it was waiting for."""
     if (wait := stated_wait(data, trouble)) is None:
         return None
-    found = _match_messages(trouble, trouble.agent, [wait.words], trouble.operation, trouble.rc)
+    agents = dict.fromkeys((trouble.agent, trouble.agent_type or None))
+    matches = (_match_messages(trouble, agent, [wait.words], trouble.operation, trouble.rc) for agent in agents)
+    found = _first_with_cause(filter(None, matches))
     return found._replace(is_from_service=True, logged=wait.logged) if found and found.symptom.waits else None
 
 
