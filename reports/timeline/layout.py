@@ -23,15 +23,13 @@ OVERHANG = 0.3  # percent: a bar that goes on beyond the visible time ends this 
 DESKTOP_WIDTH, PHONE_WIDTH = 960, 270  # pixels of the lanes on a common screen, and on a phone
 CHARACTER_WIDTH = 6.7  # pixels of a letter; a CJK character is as wide as two
 MIN_MARK_DISTANCE = 17  # pixels: marks closer than this would overlap
-# Pixels from the left edge of a mark to its centre, without and with a letter.
-PLAIN_MARK_EXTENT, LETTERED_MARK_EXTENT = 9, 24
+MARK_EXTENT = 9  # pixels from the edge of a mark to its centre
 DIGIT_WIDTH = 7  # pixels of a digit in the number behind a mark
 SNAPSHOT_WIDTH = 16  # pixels of a state that only one snapshot shows, for no length of time
 # Pixels of bars, of lanes with bars that overlap, and above them.
 BAR_HEIGHT, STACKED_BARS_HEIGHT, TOP_MARGIN = 18, 30, 4
 # Percent of the strip's height: the errors at its top, and the space between them and the lines.
 ERRORS_HEIGHT, GAP = 34, 8
-WITH_NODE_LETTER = ("started", "promoted", "unpromoted", "part", "possibly")  # states of bars
 _IN_LEGEND = ("down", "possibly", "twice", "silent", "busy")  # states whose bars may have no text
 _MINUTE, _HOUR, _DAY = 60, 3600, 86400
 # Distances between ticks, in seconds; timeline_axis.js has the same.
@@ -102,8 +100,6 @@ class ShownMark(NamedTuple):
 
     mark: Mark
     occurrences: int  # number of events that it stands for; 0: it is hidden below another mark
-    letter: str  # of the node on which an operation failed; "" for marks of other kinds
-    has_letter: bool = False  # its letter is drawn
 
 
 class TimelineLayout(NamedTuple):
@@ -208,74 +204,32 @@ class TimelineLayout(NamedTuple):
 
     def shown_marks(self, lane: Lane) -> list[ShownMark]:
         """Return the marks of a lane as they are drawn on a common screen, where some hide others."""
-        marks = [
-            mark
-            for group, has_room in self._overlapping_groups(lane.marks)
-            for mark in self._collapse_group(group, has_room=has_room)
-        ]
-        mark_extents = self.mark_extents(marks)
-        for index, mark in enumerate(marks):
-            if mark.has_letter and self._bar_repeats_letter(mark, lane.bars, mark_extents):
-                marks[index] = mark._replace(has_letter=False)
-        return marks
+        return [mark for group in self._overlapping_groups(lane.marks) for mark in _collapsed(group)]
 
-    def _overlapping_groups(self, marks: Sequence[Mark]) -> Iterator[tuple[list[Mark], bool]]:
-        """Yield the groups of marks that would overlap, and whether there is room for a letter before each group."""
+    def _overlapping_groups(self, marks: Sequence[Mark]) -> Iterator[list[Mark]]:
+        """Yield the groups of marks that would overlap."""
         group: list[Mark] = []
-        before = at = -float(
-            PLAIN_MARK_EXTENT
-        )  # pixels: positions of the mark before the group, and of the group's top mark
+        at = 0.0  # pixels: the position of the group's top mark
         priority = occurrences = 0
         for mark in marks:
             here = self._x_pixels(mark)
             if group and here - at >= MIN_MARK_DISTANCE + count_width(occurrences):
-                yield group, at - before > LETTERED_MARK_EXTENT + PLAIN_MARK_EXTENT
-                before, group, priority, occurrences = at, [], 0, 0
-            if MARK_PRIORITY[mark.kind] > priority:  # the first of equals, as in `_collapse_group`
+                yield group
+                group, priority, occurrences = [], 0, 0
+            if MARK_PRIORITY[mark.kind] > priority:  # the first of equals, as in `_collapsed`
                 at, priority = here, MARK_PRIORITY[mark.kind]
             group.append(mark)
             occurrences += mark.occurrences
         if group:
-            yield group, at - before > LETTERED_MARK_EXTENT + PLAIN_MARK_EXTENT
+            yield group
 
     def _x_pixels(self, mark: Mark) -> float:
         return self.x_percent(mark.time) * DESKTOP_WIDTH / 100
 
-    def _collapse_group(self, group: list[Mark], *, has_room: bool) -> Iterator[ShownMark]:
-        top_mark, occurrences = (
-            max(group, key=lambda mark: MARK_PRIORITY[mark.kind]),
-            sum(mark.occurrences for mark in group),
-        )
-        letters = [self._letter(mark) for mark in group]
-        for mark, letter in zip(group, letters, strict=True):
-            if mark is top_mark:
-                yield ShownMark(mark, occurrences, letter, bool(letter) and has_room and len(set(letters)) == 1)
-            else:
-                yield ShownMark(mark, 0, letter)
-
-    def _letter(self, mark: Mark) -> str:
-        if mark.kind != "failed":
-            return ""
-        return self.timeline.letters.get(dict(mark.words)["node"], "")
-
-    def _bar_repeats_letter(
-        self, shown: ShownMark, bars: Sequence[Bar], mark_extents: Sequence[tuple[float, int, int]]
-    ) -> bool:
-        """Return whether the bar below a mark shows the letter of the same node."""
-        node, time = dict(shown.mark.words)["node"], shown.mark.time
-        under = [
-            bar for bar in bars if bar.node == node and bar.state in WITH_NODE_LETTER and bar.begin <= time <= bar.end
-        ]
-        return any(self.bar_label(bar, "", shown.letter, mark_extents).fits for bar in under)
-
     def mark_extents(self, marks: Sequence[ShownMark]) -> list[tuple[float, int, int]]:
         """Return the positions of marks on a common screen, and their extent to the left and right, in pixels."""
         return [
-            (
-                self._x_pixels(shown.mark),
-                LETTERED_MARK_EXTENT if shown.has_letter else PLAIN_MARK_EXTENT,
-                PLAIN_MARK_EXTENT + count_width(shown.occurrences),
-            )
+            (self._x_pixels(shown.mark), MARK_EXTENT, MARK_EXTENT + count_width(shown.occurrences))
             for shown in marks
             if shown.occurrences
         ]
@@ -298,6 +252,13 @@ class TimelineLayout(NamedTuple):
         """Return the viewBox that shows the whole strip."""
         room = density.bins * EDGE_MARGIN / (100 - 2 * EDGE_MARGIN)
         return f"{-room:.3f} 0 {density.bins + 2 * room:.3f} 100"
+
+
+def _collapsed(group: Sequence[Mark]) -> list[ShownMark]:
+    """Let the gravest of some marks stand for all of them."""
+    top_mark = max(group, key=lambda mark: MARK_PRIORITY[mark.kind])
+    occurrences = sum(mark.occurrences for mark in group)
+    return [ShownMark(mark, occurrences if mark is top_mark else 0) for mark in group]
 
 
 class FreeSpan(NamedTuple):

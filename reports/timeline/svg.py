@@ -21,7 +21,6 @@ from reports.text.formatting import clock_text
 from reports.timeline.lane_members import with_members
 from reports.timeline.layout import (
     TOP_MARGIN,
-    WITH_NODE_LETTER,
     BarLabel,
     Box,
     ShownMark,
@@ -37,6 +36,7 @@ SentenceMacro = Callable[..., str]  # of the template; it escapes what it prints
 _SNAPSHOT_SIGNS = {"online": "✓", "offline": "✕"}  # of a node that only one snapshot shows, for no length of time
 _HATCHED_STATES = ("possibly", "unsure", "twice", "silent", "unclean", "busy", "parted")
 _HATCHED_EDGE = 4  # pixels
+_STATES_ON_A_NODE = ("started", "promoted", "unpromoted", "part", "possibly")
 _STATES_WITHOUT_TEXT = ("silent", "busy")
 _SECTION_GAP = 11  # pixels between the lanes of nodes and of resources, in timeline_lanes.css
 _SELECTOR_WORDS = ("how",)  # words of a mark that choose its sentence and do not appear in it
@@ -107,9 +107,9 @@ class SvgWriter:
     ) -> str:
         layout, in_one_snapshot = self.layout, bar.begin == bar.end
         is_over = bar.end < layout.timeline.end
-        text, letter = self._bar_labels(bar, state_macro)
+        text, short = self._bar_labels(bar, state_macro)
         length = text if bar.state == "down" and bar.facts else self.printed(bar_length_text(bar.begin, bar.end))
-        box, label = layout.box(bar, height), layout.bar_label(bar, text, letter, mark_extents)
+        box, label = layout.box(bar, height), layout.bar_label(bar, text, short, mark_extents)
         roomy = "roomy" if label.fits_phone else ""
         dc_class = "dc" if bar.is_dc else ""
         classes = filter(None, ("bar", bar.state, dc_class, self.colour(bar.node), roomy))
@@ -126,14 +126,15 @@ class SvgWriter:
         description = self._desc_element([bar.evidence]) if bar.evidence else ""
         arrow = _arrow(box) if bar.state == "down" and is_over else ""
         return (
-            f'<g class="{" ".join(classes)}"{_data_attribute("text", text)}{_data_attribute("letter", letter)}'
+            f'<g class="{" ".join(classes)}"{_data_attribute("text", text)}{_data_attribute("short", short)}'
+            f"{_data_attribute('node', self._node_of(bar))}"
             f' data-a="{layout.offset(bar.begin)}" data-b="{layout.offset(bar.end)}"'
             f"{_data_attribute('tracks', tracks)}"
             f"{_data_attribute('rows', rows)}"
             f"><title>{subject}: {str(words).strip()}, {time}</title>"
             f'{description}<rect class="body" {frame}/>{hatch}'
             f"{arrow}"
-            f"{_bar_text(label, box, text, letter)}</g>\n"
+            f"{_bar_text(label, box, text, short)}</g>\n"
         )
 
     def _outage_texts(self, bar: Bar, state_macro: SentenceMacro) -> tuple[str, str]:
@@ -154,18 +155,17 @@ class SvgWriter:
         """Return the text in a bar, and a short one for where that does not fit."""
         if bar.state == "down":
             return self._outage_texts(bar, state_macro)
-        if bar.state in WITH_NODE_LETTER:
-            letter = self.layout.timeline.letters.get(bar.node or "", "")
-        else:
-            letter = _SNAPSHOT_SIGNS.get(bar.state, "") if bar.begin == bar.end else ""
         if bar.state in _STATES_WITHOUT_TEXT:
-            words = ""
-        else:
-            words = state_macro(bar.state, bar.is_dc, bar.node, bar.quantity, brief=True)
-        names_node = bar.state in WITH_NODE_LETTER and bar.node
-        if names_node:
-            return str(words).strip(), letter
-        return f"{letter} {words}".strip(), letter
+            return "", ""
+        words = str(state_macro(bar.state, bar.is_dc, bar.node, bar.quantity, brief=True)).strip()
+        if bar.begin == bar.end:  # it has room only for a sign
+            sign = _SNAPSHOT_SIGNS.get(bar.state, "")
+            return f"{sign} {words}".strip(), sign
+        return words, self._node_of(bar)
+
+    def _node_of(self, bar: Bar) -> str:
+        """Return the node on which a bar shows a resource; "" for other bars."""
+        return self.printed(bar.node) if bar.node and bar.state in _STATES_ON_A_NODE else ""
 
     @cached_property
     def _connections(self) -> dict[int, list[Connection]]:
@@ -202,11 +202,12 @@ class SvgWriter:
         """Return a mark; one that is hidden below another gets its sign from timeline_lanes.js once there is room."""
         layout, mark = self.layout, shown.mark
         rows = layout.row_ids(mark.evidence)
+        failed_on = self.printed(dict(mark.words)["node"]) if mark.kind == "failed" else ""
         under = "" if shown.occurrences else " under"
         glyph = _mark_glyph(shown, layout.x_attribute(mark.time), middle) if shown.occurrences else ""
         return (
             f'<a class="mark {mark.kind}{under}" href="#{first_row(rows)}"'
-            f'{_data_attribute("letter", shown.letter)} data-t="{layout.offset(mark.time)}" data-n="{mark.occurrences}"'
+            f'{_data_attribute("node", failed_on)} data-t="{layout.offset(mark.time)}" data-n="{mark.occurrences}"'
             f"{_data_attribute('rows', rows)}><title>{clock_text(mark.time, self.day)} {sentence}</title>"
             f"{self._desc_element(mark.evidence)}{glyph}</a>\n"
         )
@@ -233,8 +234,8 @@ def _arrow(box: Box) -> str:
     return f'<svg class="at end" x="{box.end}" y="{y}"><path class="tip" d="M-8-4v8L0 0z"/></svg>'
 
 
-def _bar_text(label: BarLabel, box: Box, text: str, letter: str) -> str:
-    """Return the text in a bar: the whole text, or only the letter."""
+def _bar_text(label: BarLabel, box: Box, text: str, short: str) -> str:
+    """Return the text in a bar: the whole text, or only the short one."""
     if not label.fits:
         return ""
     is_long = label.fits == "long"
@@ -242,19 +243,15 @@ def _bar_text(label: BarLabel, box: Box, text: str, letter: str) -> str:
     dx = f' dx="{label.dx}"' if label.dx else ""
     narrow = ""
     if label.phone_x:
-        narrow = f'<text class="short phone" x="{label.phone_x}" y="{box.baseline}">{letter}</text>'
-    content = text if is_long else letter
+        narrow = f'<text class="short phone" x="{label.phone_x}" y="{box.baseline}">{short}</text>'
+    content = text if is_long else short
     return f'<text{centred} x="{label.x}"{dx} y="{box.baseline}">{content}</text>{narrow}'
 
 
 def _mark_glyph(shown: ShownMark, x: str, y: int) -> str:
-    """Return the sign of a mark, with the letter of its node and the number of events that it stands for."""
-    letter = ""
-    if shown.letter:
-        visible_letter = shown.letter if shown.has_letter else ""
-        letter = f'<text class="where" x="-10" y="4">{visible_letter}</text>'
+    """Return the sign of a mark, with the number of events that it stands for."""
     times = shown.occurrences if shown.occurrences > 1 else ""
     return (
-        f'<svg class="at" x="{x}" y="{y}"><circle class="hit" r="11"/><use href="#glyph-{shown.mark.kind}"/>{letter}'
+        f'<svg class="at" x="{x}" y="{y}"><circle class="hit" r="11"/><use href="#glyph-{shown.mark.kind}"/>'
         f'<text class="times" x="8" y="-4">{times}</text></svg>'
     )

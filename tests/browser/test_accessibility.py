@@ -155,5 +155,6 @@ def test_what_went_wrong_is_told_by_more_than_its_colour(browser, pages):
         assert "✕" in row.text
         assert row.find_element(By.CSS_SELECTOR, ".sr").get_attribute("textContent") == "went wrong:"
     assert all("✕" in chip.text for chip in found(browser, ".node .chip.bad"))
-    letters = [letter.text for letter in found(browser, "#timeline .lanes .letter")]
-    assert sorted(letters) == ["A", "B"]
+    bars = found(browser, "#timeline .resources .bar.started")
+    assert bars
+    assert all("on node0" in bar.find_element(By.TAG_NAME, "title").get_attribute("textContent") for bar in bars)

@@ -9,6 +9,7 @@ from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select
 
 from ha_report.diagnosis.engine import findings_of
+from ha_report.times import unknown_zone
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import format_time
 from tests.browser.pages import found, opened, page_of, seen, texts
@@ -66,6 +67,13 @@ def test_every_time_is_shown_in_the_zone_that_is_chosen(in_new_york, tokyo):
         assert texts(in_new_york, "#timeline .axis .name") == [name]
         assert f"All times are in {name}." in texts(in_new_york, "footer")[0]
         assert f" {name}" in " ".join(texts(in_new_york, ".answer"))
+
+
+def test_times_of_an_unknown_zone_are_not_converted(in_new_york, tmp_path):
+    data = replace(nic_none(), zone=unknown_zone(timedelta(0)), has_zone=False)
+    opened(in_new_york, page_of((data, [NO_ROUTE]), tmp_path / "page") + "#zone=reader")
+    assert seen(in_new_york, "#zone") == []
+    assert times(in_new_york) == {"02"}
 
 
 def test_quoted_lines_and_commands_stay(in_new_york, tokyo):

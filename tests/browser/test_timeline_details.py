@@ -94,21 +94,6 @@ def test_a_mark_that_another_stood_for_is_drawn_once_it_shows(browser, timelines
     assert [(kind, glyph) for kind, glyph in browser.execute_script(glyphs, shown) if glyph != f"#glyph-{kind}"] == []
 
 
-def test_a_failure_has_the_letter_of_its_node_unless_its_bar_tells_it(browser, timelines):
-    opened(browser, timelines["a month"])
-    found(browser, "[data-do=focus]").click()
-    settled(browser)
-    lettered = (
-        "return [...document.querySelectorAll('#timeline .mark.failed')].filter((it) => it.checkVisibility())"
-        ".map((it) => [it.dataset.letter, it.querySelector('.where').textContent])"
-    )
-    shown = browser.execute_script(lettered)
-    assert shown
-    assert {letter for _, letter in shown} == {""}, "each failed on a bar that is lettered with its node"
-    opened(browser, timelines["one failed start"])
-    assert browser.execute_script(lettered) == [["B", "B"]]
-
-
 def test_names_and_lines_that_mean_harm_are_text(browser, timelines):
     opened(browser, timelines["hostile"])
     assert browser.find_elements(By.TAG_NAME, "img") == []

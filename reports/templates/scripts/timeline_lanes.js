@@ -11,7 +11,7 @@
   const LETTER = 6.7;
   const DIGIT = 7;
   const ROOM = 24; // pixels at the right edge
-  const [PLAIN, LETTERED] = [9, 24]; // pixels from the left edge of a mark to its centre, without and with a letter
+  const EXTENT = 9; // pixels from the edge of a mark to its centre
   const GRAVITY = ["failed", "not-fenced", "lost", "fenced", "quorum-lost", "stopped", "change", "cleaned", "quorum"];
 
   const barOf = (group) => ({
@@ -20,7 +20,8 @@
     label: group.querySelector("text"),
     tip: group.querySelector(".end"),
     text: group.dataset.text ?? "",
-    letter: group.dataset.letter ?? "",
+    short: group.dataset.short ?? "",
+    node: group.dataset.node,
     low: group.dataset.tracks > 2, // a third of the height is too low for text
     a: Number(group.dataset.a),
     b: Number(group.dataset.b),
@@ -28,7 +29,7 @@
   const markOf = (mark) => ({
     mark,
     at: mark.querySelector(".at"),
-    letter: mark.dataset.letter ?? "",
+    node: mark.dataset.node,
     t: Number(mark.dataset.t),
     n: Number(mark.dataset.n),
     rank: GRAVITY.indexOf(mark.classList[1]) + 1 || 99,
@@ -73,8 +74,7 @@
   const drawText = (bar, from, to, taken) => {
     const free = bar.low ? [] : freeStretches(from, to, taken);
     const fits = (text) => text && free.find(([start, end]) => end - start > textWidth(text));
-    const shown = [bar.text, bar.letter].find(fits);
-    bar.shownText = shown ?? "";
+    const shown = [bar.text, bar.short].find(fits);
     if (shown === undefined) {
       bar.label?.remove();
       bar.label = null;
@@ -103,8 +103,7 @@
     bar.boxes.forEach((box) => box.setAttribute("x", percent(from)));
     if (bar.a === bar.b) {
       bar.label?.setAttribute("x", percent(from));
-      bar.shownText = bar.letter; // a state in a single snapshot has no length
-      return;
+      return; // a state in a single snapshot has no length
     }
     bar.boxes.forEach((box) => box.setAttribute("width", percent(Math.max(to - from, 0.12))));
     bar.tip?.setAttribute("x", percent(to));
@@ -113,12 +112,9 @@
 
   // Marks
 
-  const bodyOf = (track, { mark, letter }) => {
+  const bodyOf = (track, { mark }) => {
     const at = svg("svg", { class: "at", y: track.getAttribute("height") / 2 });
     at.append(svg("circle", { class: "hit", r: 11 }), svg("use", { href: `#glyph-${mark.classList[1]}` }));
-    if (letter) {
-      at.append(svg("text", { class: "where", x: -10, y: 4 }));
-    }
     at.append(svg("text", { class: "times", x: 8, y: -4 }));
     mark.append(at);
     return at;
@@ -127,7 +123,7 @@
   const digits = (number) => (number > 1 ? DIGIT * String(number).length : 0);
 
   // Of marks that would overlap, the most severe is drawn, with their count.
-  const drawGroup = (track, { group, head, number }, width, before) => {
+  const drawGroup = (track, { group, head, number }, width) => {
     for (const entry of group) {
       entry.mark.classList.toggle("under", entry !== head);
       entry.group = entry === head ? group : [];
@@ -140,9 +136,7 @@
     times.textContent = number > 1 ? number : "";
     times.setAttribute("x", last ? -8 : 8);
     times.setAttribute("text-anchor", last ? "end" : "start");
-    head.where =
-      x - before > LETTERED + PLAIN && group.every(({ letter }) => letter === head.letter) ? head.letter : "";
-    return [x, head.where ? LETTERED : PLAIN, PLAIN + digits(number)];
+    return [x, EXTENT, EXTENT + digits(number)];
   };
 
   // Returns the positions of marks and their extent to the left and right, in pixels.
@@ -151,7 +145,7 @@
     let open = null;
     const close = () => {
       if (open) {
-        taken.push(drawGroup(track, open, width, taken.at(-1)?.[0] ?? -PLAIN));
+        taken.push(drawGroup(track, open, width));
       }
       open = null;
     };
@@ -172,16 +166,6 @@
     }
     close();
     return taken;
-  };
-
-  // A failure has the letter of its node, unless the bar below it shows the same letter.
-  const drawLetters = ({ bars, marks: entries }) => {
-    for (const { at, where, t } of entries.filter(({ letter, group }) => letter && group.length > 0)) {
-      const named = bars.some(
-        ({ a, b, letter, shownText }) => where && letter === where && shownText && a <= t && t <= b,
-      );
-      at.querySelector(".where").textContent = named ? "" : where;
-    }
   };
 
   // The finest strip whose bins are at least two pixels wide
@@ -214,7 +198,6 @@
     for (const track of tracks.filter(({ opener }) => opener?.checked !== false)) {
       const taken = drawMarks(track, width);
       track.bars.forEach((bar) => drawBar(bar, width, taken));
-      drawLetters(track);
     }
     drawStrips(width);
   };

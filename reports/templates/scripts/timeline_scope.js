@@ -12,20 +12,19 @@
 
   const lanes = all(".nodes > .lane, .resources > .lane").map((lane) => ({
     lane,
-    letter: lane.querySelector(":scope > .name > .letter")?.textContent,
+    node: lane.matches(".of-node") ? lane.querySelector(":scope > .name .text").textContent : null,
     ...tracks.find(({ track }) => track.parentElement === lane),
   }));
-  const resources = lanes.filter(({ letter }) => !letter);
+  const resources = lanes.filter(({ node }) => node === null);
 
   const isCalm = ({ group }) => CALM.some((state) => group.classList.contains(state));
-  const hasChange = ({ bars, marks, letter }, [from, to]) => {
+  const hasChange = ({ bars, marks, node }, [from, to]) => {
     const inside = (t) => t >= from && t <= to;
     const isChange = (t) => inside(t) && t > 0 && t < whole;
     return (
       marks.some(({ t }) => inside(t)) ||
       bars.some((bar) => isChange(bar.a) || isChange(bar.b) || (!isCalm(bar) && bar.a < to && bar.b > from)) ||
-      (letter !== undefined &&
-        resources.some((it) => it.marks.some((mark) => mark.letter === letter && inside(mark.t))))
+      (node !== null && resources.some((it) => it.marks.some((mark) => mark.node === node && inside(mark.t))))
     );
   };
 

@@ -15,12 +15,7 @@
   const stateOf = ({ group }) => group.classList[1];
   const lanes = tracks.map(({ track, bars }) => ({ lane: track.parentElement, bars }));
   const ofKind = (...kinds) => lanes.filter(({ lane }) => kinds.some((kind) => lane.classList.contains(`of-${kind}`)));
-  const nodes = ofKind("node").map(({ lane, bars }) => ({
-    name: nameOf(lane),
-    letter: lane.querySelector(".letter")?.textContent,
-    bars,
-  }));
-  const nodeOfLetter = new Map(nodes.map(({ letter, name }) => [letter, name]));
+  const nodes = ofKind("node").map(({ lane, bars }) => ({ name: nameOf(lane), bars }));
   const resources = ofKind("resource", "instance").map(({ lane, bars }) => ({
     // The lanes of a clone with one resource have the names of nodes.
     name: nameOf(lane.classList.contains("of-instance") ? lane.parentElement.closest(".lane") : lane),
@@ -38,7 +33,7 @@
     for (const { name, bars } of resources) {
       for (const bar of at(bars, t)) {
         const state = stateOf(bar);
-        running.get(nodeOfLetter.get(bar.letter))?.push({ name, state });
+        running.get(bar.node)?.push({ name, state });
         if (NOWHERE.includes(state)) {
           nowhere.push(name);
         }

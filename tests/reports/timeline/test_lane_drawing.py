@@ -60,32 +60,15 @@ def test_the_legend_explains_only_what_is_drawn():
 
 @pytest.mark.parametrize(("tracks", "fits"), [(2, "long"), (3, "")])
 def test_a_bar_of_half_the_height_still_has_its_text(tracks, fits):
-    assert layout_of().bar_label(bar(0, 60)._replace(tracks=tracks), "A node01", "A", []).fits == fits
+    assert layout_of().bar_label(bar(0, 60)._replace(tracks=tracks), "on db1", "db1", []).fits == fits
 
 
 def test_a_bar_has_the_text_that_fits():
-    assert [layout_of().bar_label(bar(0, end), "A node01", "A", []).fits for end in (10, 2, 0.5)] == [
+    assert [layout_of().bar_label(bar(0, end), "on db1", "db1", []).fits for end in (10, 3, 0.5)] == [
         "long",
         "short",
         "",
     ]
-
-
-@pytest.mark.parametrize(
-    ("bars", "marks", "expected"),
-    [
-        ((), [failed(30)], ("A", True)),
-        ((), [failed(30, "node09")], ("", False)),
-        ((), [failed(30), failed(30.1, "node02")], ("A", False)),
-        ((bar(0, 60),), [failed(30)], ("A", False)),
-        ((bar(0, 60),), [failed(30, "node02")], ("B", True)),
-        ((bar(0, 20),), [failed(30)], ("A", True)),
-    ],
-    ids=["alone", "unknown node", "two nodes", "on its node's bar", "on another node's bar", "behind the bar"],
-)
-def test_a_failure_shows_the_letter_of_its_node_where_that_says_something(bars, marks, expected):
-    shown = layout_of().shown_marks(web(*bars, marks=marks))[0]
-    assert (shown.letter, shown.has_letter) == expected
 
 
 def test_a_mark_for_many_failures_has_their_number_in_its_sentence():

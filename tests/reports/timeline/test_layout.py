@@ -55,10 +55,10 @@ def test_lanes_with_long_names_have_the_room_for_them():
     assert 'class="card lanes long-names"' in page_with_lanes(*short, short[0]._replace(name="database-01.example.com"))
 
 
-def shown_marks(marks, bars=()):
+def shown_marks(marks):
     """Return the marks of one lane as they show, in a timeline of 60 seconds."""
     made = timeline_of(nic_none())._replace(begin=BEGIN, end=second(60))
-    return TimelineLayout(made, lambda _: None).shown_marks(Lane("r_ip", "resource", tuple(bars), tuple(marks)))
+    return TimelineLayout(made, lambda _: None).shown_marks(Lane("r_ip", "resource", (), tuple(marks)))
 
 
 def failed(at, node="node01", times=1):
@@ -78,17 +78,6 @@ def test_a_graver_mark_draws_in_those_that_it_would_cover():
         ("change", 3),
         ("cleaned", 0),
     ]
-
-
-def test_a_failure_tells_its_node_by_a_letter_unless_its_bar_does():
-    [alone] = shown_marks([failed(30)])
-    assert (alone.letter, alone.has_letter) == ("A", True)
-    [covered] = shown_marks([failed(30)], [Bar(second(10), second(50), "started", "node01")])
-    assert (covered.letter, covered.has_letter) == ("A", False)
-    [elsewhere] = shown_marks([failed(30)], [Bar(second(10), second(50), "started", "node02")])
-    assert elsewhere.has_letter
-    [short] = shown_marks([failed(30)], [Bar(second(29.9), second(30.1), "started", "node01")])
-    assert short.has_letter
 
 
 @pytest.mark.parametrize(
