@@ -146,7 +146,7 @@ NETWORK = (
 
 SYSTEM = (
     Item("sysstats.txt", "run_installed 'ps axwwf -o pid,ppid,user,cls,rtprio,nice,stat,wchan:20,pcpu,pmem,rss,lstart,time,args' 'top -b -n 1'"
-         " 'head -v -n 9999 /proc/loadavg /proc/meminfo /proc/pressure/cpu /proc/pressure/io /proc/pressure/memory /proc/cpuinfo'"
+         " | without_own_rows; run_installed 'head -v -n 9999 /proc/loadavg /proc/meminfo /proc/pressure/cpu /proc/pressure/io /proc/pressure/memory /proc/cpuinfo'"
          " lsscsi lspci", NOTHING),
     Item("sysinfo.txt", "run_installed hostname 'uname -a' 'cat /etc/os-release' 'pacemakerd --features' 'corosync -v'"
          " 'heartbeat -V' 'grep \"Build version\" /usr/lib/ocf/lib/heartbeat/ocf-shellfuncs' uptime", LOGS_CALL),

@@ -256,7 +256,7 @@ on_dc() {
 make_work() {
     local place
     for place in ${TMPDIR:+"$TMPDIR"} /dev/shm /run /tmp /var/tmp "$HOME"; do
-        work=$(mktemp -d "$place/ha-report.XXXXXXXXXX" 2>/dev/null) || continue
+        work=$(mktemp -d "$place/ha-report.$$.XXXXXXXXXX" 2>/dev/null) || continue
         dd if=/dev/zero of="$work/probe" bs=65536 count=64 2>/dev/null && { rm -f "$work/probe"; return 0; }
         rm -rf "$work"
     done

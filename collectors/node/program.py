@@ -43,6 +43,7 @@ SCRIPTS = (
     "needs_in_files.sh",
     "need_tests.sh",
     "processes.sh",
+    "own_processes.sh",
     "time_limits.sh",
     "node.sh",
 )

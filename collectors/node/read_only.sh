@@ -205,7 +205,7 @@ cluster_services() {
             "/etc/systemd/system/$own_unit.service" "/etc/init.d/$own_unit" || own_units="$own_units $own_unit"
     done
     set -- 'systemctl --no-pager --failed'
-    [ -z "$own_units" ] || set -- "systemctl --no-pager --full --lines=0 status$own_units" \
+    [ -z "$own_units" ] || set -- "systemctl --no-pager --full --lines=0 status$own_units | without_own_processes" \
         "systemctl --no-pager cat$own_units | without_environment" "$@"
     run_installed "$@"
 }

@@ -1,0 +1,55 @@
+"""The lists of processes leave out those of every collection on the node."""
+
+import subprocess
+
+import pytest
+
+from tests.collectors.collecting import ALL_SHELLS
+from tests.collectors.node.fake_node import Node
+
+PS = "ps axwwf -o pid,ppid,args"
+
+
+@pytest.fixture
+def waiting_shell():
+    """Start a `sh -s` with a child that has a word among its arguments; return the IDs of both."""
+    shells = []
+
+    def start(word):
+        shell = subprocess.Popen(["/bin/sh", "-s"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        shells.append(shell)
+        shell.stdin.write(f"sh -c 'echo $$; read -r _' {word}\n")
+        shell.stdin.flush()
+        return shell.pid, int(shell.stdout.readline())
+
+    yield start
+    for shell in shells:
+        shell.communicate()
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_ps_lists_no_process_of_this_or_another_collection(tmp_path, waiting_shell, shell):
+    collector, stranger = waiting_shell("of-collection")[0], waiting_shell("of-stranger")[1]
+    (tmp_path / f"ha-report.{collector}.abcdef").mkdir()
+    (tmp_path / f"ha-report.{stranger}.stale").mkdir()
+    rows = Node(tmp_path).run(f"echo $$; env {PS} | without_own_rows", shell).splitlines()
+    listed = {row.split()[column] for row in rows[1:] for column in (0, 1)}
+    assert str(stranger) in listed
+    assert listed.isdisjoint({rows[0], str(collector)})
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_systemctl_lists_no_process_of_a_collection(tmp_path, waiting_shell, shell):
+    (collector, child), (_, stranger) = waiting_shell("a"), waiting_shell("b")
+    (tmp_path / f"ha-report.{collector}.abcdef").mkdir()
+    kept = f"* pacemaker.service\n     CGroup: /system.slice/pacemaker.service\n             |- {stranger} shop\n"
+    ours = f"             |-{collector} /bin/sh -s\n             `-{child} awk secret = origin\n"
+    node = Node(tmp_path)
+    assert node.run(f"without_own_processes <{node.write('status', kept + ours)}", shell) == kept
+
+
+def test_the_commands_of_ha_report_go_with_their_children_and_the_shells_that_ran_them_stay(tmp_path):
+    kept = "PID PPID COMMAND\n9000001 1 tmux new ha-report status\n"
+    ours = "9000002 9000001 /usr/bin/python3 /usr/bin/ha-report status\n9000003 9000002 ssh node02\n"
+    node = Node(tmp_path)
+    assert node.run(f"without_own_rows <{node.write('ps', kept + ours)}") == kept
