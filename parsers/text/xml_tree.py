@@ -137,7 +137,9 @@ def _parse(data: bytes, lines_before: int, encoding: str | None) -> XmlDocument:
     except _EntityDeclared:
         return XmlDocument(None, "the document declares entities, which are not read")
     except (expat.ExpatError, ValueError, LookupError) as problem:
-        return XmlDocument(elements[0] if elements else None, _error_text(problem, lines_before))
+        return XmlDocument(
+            elements[0] if elements else None, _error_text(problem, data, parser.ErrorByteIndex, lines_before)
+        )
     return XmlDocument(elements[0] if elements else None, None)
 
 
@@ -145,7 +147,9 @@ def _refuse_entity(*_declaration: object) -> None:
     raise _EntityDeclared
 
 
-def _error_text(problem: Exception, lines_before: int) -> str:
-    if isinstance(problem, expat.ExpatError):
-        return f"line {problem.lineno + lines_before}: {expat.ErrorString(problem.code)}"
-    return str(problem)
+def _error_text(problem: Exception, data: bytes, offset: int, lines_before: int) -> str:
+    if not isinstance(problem, expat.ExpatError):
+        return str(problem)
+    is_at_mask = data.startswith(b"***", offset)
+    reason = "masking has damaged its XML" if is_at_mask else expat.ErrorString(problem.code)
+    return f"line {problem.lineno + lines_before}: {reason}"

@@ -111,6 +111,15 @@ def test_a_cut_cib_does_not_overrule_the_status_beside_it(tmp_path):
         assert (status, "Down now: web" in text, "deleted" in text) == (3, True, False), part
 
 
+def test_a_cib_that_masking_has_damaged_is_called_so(tmp_path):
+    damaged = CIB.replace(" epoch=", " update-******=")
+    write(tmp_path, {"beta/crm_mon.txt": STATUS} | {f"beta/pe-input-{number}": damaged for number in range(5)})
+    status, text = shown("--all", tmp_path)
+    assert (status, "Down now: web" in text) == (3, True)
+    assert "line 1: masking has damaged its XML" in text
+    assert "5 files could not be read to the end: beta/pe-input-0, beta/pe-input-1, beta/pe-input-2 and 2 more" in text
+
+
 def test_two_node_is_read_from_what_corosync_has_loaded(tmp_path):
     dump = "quorum.provider (str) = corosync_votequorum\nruntime.members.1.status (str) = joined\n"
     for value in (0, 1):

@@ -81,7 +81,7 @@ def log_gap(data: ClusterData) -> Iterator[Finding]:
             Phrase(
                 "{count} could not be read to the end: {paths}",
                 count=plural(len(truncated), "file"),
-                paths=listed(file.path for file in truncated[:3]),
+                paths=listed((file.path for file in truncated), 3),
             ),
             f"{truncated[0].skipped}.",
             truncated[0].node,
