@@ -45,7 +45,12 @@ LIKELY_HOST_PATTERNS = tuple(
 CERTAIN_HOST_PATTERNS = tuple(
     lazy_compile(before + rb"(" + NAME + rb")" + after)
     for before, after in (
-        (rb"--(?:[a-z]{1,20}-){0,2}(?:host=|hostname[ =])", END),
+        (rb"--(?:[a-z]{1,20}-){0,2}(?:host|hostname)[ =]", END),
+        (rb"host=(?<=[\s\"']host=)", END),  # of a connection string
+        (
+            rb"(?:postgres(?:ql)?|mysql|mariadb|rediss?|mongodb|amqps?)://(?:[^\s/@]{0,200}@)?",
+            rb"(?![\w@-])(?!:[^\s/@]{0,200}@)",
+        ),
         (rb"host(?:(?<=rhost)=|(?<= host)(?: ?name)? \"|(?<=resolve host)(?:name|:) )", END),
         (rb"server(?:(?<=nfs: server) |(?<=ldapserver)=| (?:on|at) [\"'])", END),
         (rb"\(HOST ?= ?", rb"\)"),  # Oracle Net
@@ -55,6 +60,15 @@ CERTAIN_HOST_PATTERNS = tuple(
         (rb"helo=<", rb">"),
         (rb"workstation \[", rb"\]"),  # of Samba
         (rb"'@'", rb"'"),  # an account of MySQL
+        (
+            rb"(?: host: |Host(?: ?name)? |_(?:host|HOST) ?= ?)'(?!connecting host)",
+            rb"'",
+        ),  # its clients and its primary
+        (
+            rb"(?:MASTER(?: <-> REPLICA sync:)?|PRIMARY|REPLICAOF|SLAVE ?OF|[Rr]eplica|[Ss]lave) ",
+            rb":\d{2,5}\b",
+        ),  # of Redis
+        (rb"postgres: (?:[\w/.:-]{1,64} ){1,4}", rb"\(\d+\)"),  # a client in the title of its process
         (rb"host\t(?<![^\n]host\t)\S{1,256}\t", END),  # rows of needs.txt
         (rb"binds\t\S{1,256}\t", END),
         (rb"address\t-\t", END),

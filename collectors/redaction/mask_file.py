@@ -22,8 +22,11 @@ from collectors.redaction.repeated_values import KnownSecrets, find_known
 from collectors.redaction.settings.masking import SERVICE_SETTING, SettingsMask, passwords_in
 from collectors.redaction.settings.quoted_lines import MAX_LINES
 from collectors.redaction.settings.sections import has_configuration
+from collectors.redaction.structure.documents import MAX_DOCUMENT_BYTES, mask_document, may_be_document
+from ha_report.files.bundle_format import first_names
 from ha_report.files.masked_values import TOO_MANY_SECRETS
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.translation import Phrase
 
 BLOCK = 1 << 21
 OVERLAP_BYTES = 1 << 16  # bytes searched again with the next block, as a secret may continue there
@@ -54,13 +57,23 @@ class Redactor:
         self.excerpts = Excerpts()
         self.finder = SecretFinder(patterns)
         self.settings = SettingsMask(self.finder, uses_run_id=uses_run_id)
+        self._damaged_files: set[str] = set()
 
     @property
     def warnings(self) -> tuple[str, ...]:
-        """A sentence for the user, if a limit has ended the learning."""
-        if self.known.has_been_full or len(self.excerpts) >= MAX_EXCERPTS or len(self.settings.lines) >= MAX_LINES:
-            return (TOO_MANY_SECRETS,)
-        return ()
+        """Sentences for the user, if a limit has ended the learning or a file has lost its structure."""
+        is_full = (
+            self.known.has_been_full or len(self.excerpts) >= MAX_EXCERPTS or len(self.settings.lines) >= MAX_LINES
+        )
+        warnings = [TOO_MANY_SECRETS] if is_full else []
+        if self._damaged_files:
+            warnings.append(
+                Phrase(
+                    "Masking has damaged the structure of {files}. Keep the originals, and please report this as a bug.",
+                    files=first_names(sorted(self._damaged_files)),
+                )
+            )
+        return tuple(warnings)
 
     def first_pass(self, name: str, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Remember the secrets that names and patterns reveal in a file, and yield its contents with them masked.
@@ -75,7 +88,7 @@ class Redactor:
         if has_configuration(name, head[:HEAD_BYTES]):
             yield from self._learn_configuration(head, read)
         else:
-            yield from _mask_blocks(read, self.find_and_remember, counts)
+            yield from self._mask_blocks(name, read, self.find_and_remember, counts)
 
     def _learn_configuration(self, head: bytes, read: Read) -> Iterator[bytes]:
         """Pass a configuration file through unchanged, remembering its secrets."""
@@ -141,18 +154,45 @@ class Redactor:
         """
         head, read = _peek_head(read)
         if has_configuration(name, head[:HEAD_BYTES]):
-            read = reader(_mask_blocks(reader(self._mask_settings(head, read, counts)), self.find_and_remember, counts))
+            read = reader(self._mask_settings(name, head, read, counts))
+            read = reader(self._mask_blocks(name, read, self.find_and_remember, counts))
         lookup, lines = self.known.lookup(), self.settings.lines
         if not lookup.literals and not lines and not by_line:
             yield from iter(lambda: read(BLOCK), b"")
             return
-        yield from _mask_blocks(read, lambda text: [*find_known(text, lookup), *lines.within(text)], counts)
+        yield from self._mask_blocks(name, read, lambda text: [*find_known(text, lookup), *lines.within(text)], counts)
 
-    def _mask_settings(self, head: bytes, read: Read, counts: Counter[str]) -> Iterator[bytes]:
+    def _mask_settings(self, name: str, head: bytes, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Yield a file with all configuration values masked, except those known to be harmless."""
         sections = self.settings.sections(head)
         for block in _whole_lines(read):
-            yield apply_masks(block, self.settings.find(sections, block)[0], counts)
+            yield self._masked(name, block, self.settings.find(sections, block)[0], counts)
+
+    def _mask_blocks(self, name: str, read: Read, find: Spans, counts: Counter[str]) -> Iterator[bytes]:
+        """Yield the contents that `read` returns, with the secrets that `find` finds masked."""
+        pending, binary = b"", False
+        more = _first_block(read)
+        while True:
+            text = pending + more
+            more = more and read(BLOCK)  # read ahead, or the end of each file would be searched twice
+            binary = binary or b"\0" in text[:HEAD_BYTES]
+            secrets = find(text)
+            cut = _safe_split_offset(text, secrets) if more else len(text)
+            block, secrets = text[:cut], [secret for secret in secrets if secret.end <= cut]
+            yield (
+                apply_masks(block, secrets, counts, binary=True)
+                if binary
+                else self._masked(name, block, secrets, counts)
+            )
+            if not more:
+                return
+            pending = text[cut:]
+
+    def _masked(self, name: str, text: bytes, secrets: Sequence[Secret], counts: Counter[str]) -> bytes:
+        masked = mask_document(name, text, secrets, counts)
+        if masked.is_damaged:
+            self._damaged_files.add(name)
+        return masked.text
 
     def mask_text(self, text: str) -> str:
         """Return a text, such as the standard error of a command, without its secrets."""
@@ -186,20 +226,14 @@ def _whole_lines(read: Read) -> Iterator[bytes]:
         yield pending
 
 
-def _mask_blocks(read: Read, find: Spans, counts: Counter[str]) -> Iterator[bytes]:
-    """Yield the contents that `read` returns, with the secrets that `find` finds masked."""
-    pending, binary = b"", False
-    more = read(BLOCK)
-    while True:
-        text = pending + more
-        more = more and read(BLOCK)  # read ahead, or the end of each file would be searched twice
-        binary = binary or b"\0" in text[:HEAD_BYTES]
-        secrets = find(text)
-        cut = _safe_split_offset(text, secrets) if more else len(text)
-        yield apply_masks(text[:cut], [secret for secret in secrets if secret.end <= cut], counts, binary=binary)
-        if not more:
-            return
-        pending = text[cut:]
+def _first_block(read: Read) -> bytes:
+    """Return the first block of a file; all of a document, unless that is very large."""
+    blocks = [read(BLOCK)]
+    size, is_document = len(blocks[0]), may_be_document(blocks[0])
+    while is_document and size < MAX_DOCUMENT_BYTES and (block := read(BLOCK)):
+        blocks.append(block)
+        size += len(block)
+    return b"".join(blocks)
 
 
 def _safe_split_offset(text: bytes, secrets: list[Secret]) -> int:

@@ -7,6 +7,7 @@ other hosts, and `user_names` the users.  System accounts stay, as do names that
 import json
 import re
 import secrets
+from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import count
@@ -17,6 +18,7 @@ from collectors.redaction.host_names import HOST_NAME_CHARACTER, hosts_in, hosts
 from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
 from collectors.redaction.settings.keywords import is_in_vocabulary
+from collectors.redaction.structure.documents import xml_value_spans
 from collectors.redaction.user_names import accounts_in, mail_addresses_in
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import Match, text_finder
@@ -163,7 +165,9 @@ class Pseudonyms:
     def pseudonymise(self, text: bytes) -> bytes:
         """Replace all known names and addresses, and mask certificate bodies, which contain host names."""
         pieces, copied_to = [], 0
-        for begin, end, pseudonym in sorted(self._names_in(text), key=lambda span: (span[0], -span[1])):
+        for begin, end, pseudonym in sorted(
+            _outside_markup(text, self._names_in(text)), key=lambda span: (span[0], -span[1])
+        ):
             if begin >= copied_to:
                 pieces += [text[copied_to:begin], pseudonym]
                 copied_to = end
@@ -230,6 +234,20 @@ class Pseudonyms:
             for what, table in tables.items()
         }
         return json.dumps({"schema": SCHEMA, **decoded_tables}, indent=1) + "\n"
+
+
+def _outside_markup(text: bytes, names: Iterable[tuple[int, int, bytes]]) -> list[tuple[int, int, bytes]]:
+    """Drop the plain words that are names of XML's elements and attributes; a user may be called "epoch"."""
+    spans = [*names]
+    slots = xml_value_spans(text) if any(text[begin:end].isalpha() for begin, end, _ in spans) else None
+    if slots is None:
+        return spans
+    ends = [slot.end for slot in slots]
+    return [
+        (begin, end, pseudonym)
+        for begin, end, pseudonym in spans
+        if slots[bisect_right(ends, begin)].begin <= begin or not text[begin:end].isalpha()
+    ]
 
 
 def _matched_names(patterns: Iterable[bytes], text: bytes) -> Iterable[bytes]:

@@ -1,7 +1,7 @@
 """Remembers the values of secrets, and finds them in other files, in any spelling.
 
 A short value, or a word that is in every bundle, is masked only next to its name: a log without each "admin" would be
-hard to read, and no safer.
+hard to read, and no safer.  A plain word also stays where it is the name of a setting.
 """
 
 import base64
@@ -13,7 +13,7 @@ from typing import NamedTuple
 from urllib.parse import quote_from_bytes
 
 from collectors.redaction.common_words import is_common
-from collectors.redaction.detect import PRIVATE_KEY, Secret, apply_masks
+from collectors.redaction.detect import NAME_BYTES, PRIVATE_KEY, Secret, apply_masks
 from collectors.redaction.encodings import base64_of, decodings, encoded_forms
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import literal_finder
@@ -36,6 +36,20 @@ IDENTIFIER = lazy_compile(
     rb"""|(?<=\bstandby=)|(?<=\bprovider=)|(?<=\boperation=)|(?<=\bdescription=))["']([^"'<>]{1,64})["']"""
 )
 ARCHIVE_SUFFIX = lazy_compile(rb"\.(?:tar(?:\.\w+)?|t[bgx]z|zip)$")
+PLAIN_NAME = lazy_compile(rb"[A-Za-z]+|[a-z]+(?:[_-][a-z]+)+")
+MAX_NAME_BYTES = 64
+# What precedes and follows a name: in an assignment, a tag, JSON, and the sections of corosync.conf.
+NAME_CONTEXTS = tuple(
+    (lazy_compile(before), lazy_compile(rb"[\w.-]{0,64}" + after))
+    for before, after in (
+        (rb"(?:\A|[\s@,;(])\Z", rb"=[^=\s]"),
+        (rb"</\Z", rb">"),
+        (rb"<\Z", rb"(?:/>|\s+[\w:-]+=[\"'])"),
+        (rb'[{,]\s*"\Z', rb'":'),
+        (rb"(?:\A|\n)[ \t]+\Z", rb": \S+\r?\n"),
+        (rb"(?:\A|\n)[ \t]*\Z", rb" \{"),
+    )
+)
 MIN_KEY_LINE_BYTES = 60  # bytes; the lines of a private key are known one by one
 
 
@@ -194,12 +208,20 @@ def _secrets_from_hits(text: bytes, hits: Iterable[tuple[Literal, int, int]]) ->
 def _secret_from_hit(text: bytes, literal: Literal, begin: int, end: int) -> Secret | None:
     if literal.bounded and (_is_word_character(text[begin - 1 : begin]) or _is_word_character(text[end : end + 1])):
         return None
+    if PLAIN_NAME.fullmatch(literal.text) and _is_in_name(text, begin, end):
+        return None
     if literal.base64:  # the characters next to it contain some of its bits
         begin -= bool(BASE64.match(text[max(0, begin - 1) : begin]))
         tail = BASE64_TAIL.match(text, end)
         if tail:
             end = tail.end()
     return Secret(begin, end, literal.name, masks_everywhere=False, context_begin=begin)
+
+
+def _is_in_name(text: bytes, begin: int, end: int) -> bool:
+    """Return whether a word is the name of a setting, an attribute or an element, or a part of one."""
+    before = text[max(0, begin - MAX_NAME_BYTES) : begin].rstrip(NAME_BYTES)
+    return any(before_name.search(before) and after.match(text, end) for before_name, after in NAME_CONTEXTS)
 
 
 def _is_word_character(neighbour: bytes) -> bool:

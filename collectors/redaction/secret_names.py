@@ -34,9 +34,9 @@ HARMLESS_LAST_WORDS = frozenset(
     b" aging strength fingerprint digest public pub node nodes list index unit service socket mount empty"
     b" encryption maps query scheme schemes module backend digits program dialog plugin credentialsttl".split()
 )
-# Harmless settings of Apache and systemd, and names that Pacemaker derives from a secret-like resource id.
+# Harmless settings of Apache and systemd, flags of programs, and names that Pacemaker derives from a secret-like resource id.
 HARMLESS_NAME = lazy_compile(
-    rb"(?:use_|try_)?first_pass|"
+    rb"(?:use_|try_)?first_pass|(?:is|has)_(?:secret|password|token)|"
     rb"ServerTokens|AuthFormPassword|(?:Load|Import)Credential\w*|(?:OLD)?PWD|.*(?:fail-count|last-failure)-.*|primitive\..*"
     rb"|.*_(?:start|stop|monitor|promote|demote|notify|reload|migrate_to|migrate_from|last|last_failure)_\d+(?:\.\d+)?"
 )

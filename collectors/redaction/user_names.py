@@ -46,6 +46,13 @@ ACCOUNT_PATTERNS = tuple(
         rb"(?:sAMAccountName|memberUid)=" + ACCOUNT,
         rb"\"(?:(?:remote_)?user(?:_?[nN]ame|_?[iI]d)?|login)\\?\": ?\\?\"" + ACCOUNT + rb"\\?\"",
         rb" - " + ACCOUNT + rb" \[\d\d/[A-Z][a-z]{2}/\d{4}:",
+        # Databases: MySQL and MariaDB, PostgreSQL with %u@%d in its prefix and in its processes' titles, and Redis.
+        rb" user: '(?!unauthenticated')" + ACCOUNT + rb"'",
+        rb"(?:master|source|MASTER|SOURCE) '" + ACCOUNT + rb":\d",
+        rb"_USER ?= ?'" + ACCOUNT + rb"'",
+        rb"\] (?:\[\d+-\d+\] )?(" + USER + rb")@[\w\[\]-]{1,64} [A-Z]{3,9}\d?:  ",
+        rb"postgres: (?:[\w/.-]{1,64}: )?(?:walsender |wal sender process )?(" + USER + rb") (?:[\w-]{1,64} )?(?:\[local\]|\S{1,253}\(\d+\))",
+        rb"sshd(?:-session)?: " + rb"(" + USER + rb")(?:@(?:pts|notty)| \[priv\])",
         # Rows of needs.txt; UNKNOWN is what stat(1) calls an ID without a name.
         rb"\n(?:user|account|group|no-group|id)\t\S{1,256}\t" + ACCOUNT,
         rb"\nstatus\t-\t\S{1,4096} (?!UNKNOWN )" + ACCOUNT,
@@ -59,6 +66,7 @@ ACCOUNT_PATTERNS = tuple(
         rb"setfacl[^\n]{0,40}?[ ,:](?:u|user|g|group):" + ACCOUNT + rb":",
     )
 )  # fmt: skip
+MYSQL_ACCOUNT = lazy_compile(rb"[ (,]['`](" + USER + rb")['`]@['`]")
 GROUPS = lazy_compile(rb"\) groups=([^\n]{1,2000})")  # of id(1)
 GROUP = lazy_compile(rb"\d\(([^()]{1,64})\)")
 LOGIN = lazy_compile(
@@ -86,5 +94,7 @@ def accounts_in(text: bytes) -> Iterator[bytes]:
     for pattern in (*ACCOUNT_PATTERNS, LOGIN):
         for match in pattern.finditer(text):
             yield from match[match.lastindex or 0].replace(b":", b" ").split()
+    if b"'@'" in text or b"`@`" in text:
+        yield from MYSQL_ACCOUNT.findall(text)
     for match in GROUPS.finditer(text):
         yield from GROUP.findall(match[1])

@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from collectors.redaction.false_positives import is_false_positive
+from collectors.redaction.shell_traces import traced_value
+from collectors.redaction.sql_strings import after_password
 from ha_report.files.safe_regex import lazy_compile
 
 MAX_VALUE_BYTES = 4096  # anything longer is not a value
@@ -112,6 +114,7 @@ BRACKETS = lazy_compile(rb"\[([^\[\]\"'\s=]{1,400})\]")
 LIST_TOKEN = lazy_compile(rb'"((?:[^"\\\n]|\\[^\n]){0,4096})"|[\[\]]')
 FIELD_END = lazy_compile(rb"[ \t]{0,8}[,}]")  # not the type in Go's []string{"x"}
 LINE = lazy_compile(rb"[^\r\n\0]{1,4096}")
+EXPRESSION = lazy_compile(rb"[A-Za-z_]{1,64} (?:[~?+*<>%]|[=!][=~]|&&|\|\|) ")  # of a program: secret = origin ~ file
 COMMENT = lazy_compile(rb"[ \t]+(?:#(?![A-Za-z]{0,40}\d)|\\)[^\n]*$|[ \t]+$")
 BLOCK = lazy_compile(rb"[|>][+-]?[ \t]*\r?\n(?P<value>(?P<indent>[ \t]+)[^\n]*\n?(?:(?P=indent)[^\n]*\n?){0,100})")
 OPENING_BRACKETS = {b")": b"(", b"]": b"[", b"}": b"{"}
@@ -145,7 +148,12 @@ def values_for_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     """Return the values that belong to the name at `begin`:`end`."""
     if is_false_positive(text, begin, end):
         return []
-    return [_trim_to_quotes(text, value) for value in _candidate_values(text, begin, end)]
+    if text[begin:end].lower().endswith(b"password") and (strings := after_password(text, end)):
+        return [ValueSpan(*span, is_certain=True) for span in strings]
+    values = [_trim_to_quotes(text, value) for value in _candidate_values(text, begin, end)]
+    if traced := traced_value(text, end):
+        values.append(ValueSpan(*traced, is_certain=True))
+    return values
 
 
 def _trim_to_quotes(text: bytes, value: ValueSpan) -> ValueSpan:
@@ -258,6 +266,8 @@ def _values_after_separator(text: bytes, before: bytes, separator: re.Match[byte
     if NOT_A_SETTING.search(before) and separator["sign"] == b":" and not separator["close"]:
         return []
     is_certain = bool(separator["sign"] != b":" or separator["close"] or begins_line)
+    if separator["space"] and EXPRESSION.match(text, begin):
+        is_certain = False
     words = [value._replace(is_certain=value.is_certain or is_certain) for value in value_at(text, begin)]
     return words + _rest_of_quotes(text, before, separator)
 

@@ -13,10 +13,14 @@ from collectors.redaction.patterns.rejected_lines import REJECTED_LINES
 from collectors.redaction.patterns.resource_arguments import RESOURCE_ARGUMENTS
 from collectors.redaction.patterns.service_logs import SERVICES
 from collectors.redaction.patterns.sudo_commands import SUDO
+from collectors.redaction.sql_strings import GAP, passwords_at
 from ha_report.files.safe_regex import lazy_compile
 
 BODY = rb"[A-Za-z0-9+/=\s\\:,.-]"
 FIELD = rb"(?:[^:\s\\]|\\.){1,80}"  # of pgpass
+IDENTIFIED_BY = rb"""(?i:I?DENTIFIED(?:%b(?:WITH|VIA)%b['"]?\w+['"]?)?%b(?:BY|AS|USING)(?:%bPASSWORD)?)%b""" % (
+    (GAP,) * 5
+)
 
 SECRET_PATTERNS = (
     *TOKENS,
@@ -60,7 +64,7 @@ SECRET_PATTERNS = (
     SecretPattern("password hash", (b"$2a$", b"$2b$", b"$2y$", b"$y$", b"$7$", b"$gy$"), rb"(?P<a>\$(?:2[aby]|y|7|gy)\$[./A-Za-z0-9$]{22,200})", "admin:«$2y$05$Zk2Lw9sBv4TnEo0Rg5Yh8Um1x9Jq7dPZ»"),
     SecretPattern("password hash", (b"$argon2",), rb"(?P<a>\$argon2(?:id|i|d)\$[^\s:\"']{20,300})", "«$argon2id$v=19$m=65536,t=3,p=4$Zk2Lw9sBv4TnEo0»"),
     SecretPattern("password hash", (b"{SSHA", b"{SHA", b"{SMD5", b"{MD5", b"{CRYPT", b"{PBKDF2"), rb"(?P<a>\{(?:S?SHA\d{0,3}|S?MD5|CRYPT|PBKDF2[\w-]*)\}[./+=$A-Za-z0-9]{12,200})", "userPassword: «{SSHA}Zk2Lw9sBv4TnEo0Rg5Yh8Um1»"),
-    SecretPattern("password", (b"IDENTIFIED ", b"dentified by "), rb"""(?i:(?:IDENTIFIED|dentified)(?:[ ]+WITH[ ]+['"]?\w+['"]?)?[ ]+(?:BY|AS)(?:[ ]+PASSWORD)?)[ ]+['"](?P<a>[^'"\n]{1,400})['"]""", "GRANT ALL ON *.* TO r@h IDENTIFIED BY '«Kx7.pQ2»'"),
+    SecretPattern("password", (b"IDENTIFIED", b"dentified by", b"dentified with ", b"dentified BY"), IDENTIFIED_BY + rb"(?P<a>\S)", "GRANT ALL ON *.* TO r@h IDENTIFIED BY '«Kx7.pQ2»'", narrow=passwords_at),
     SecretPattern("password", (b"ASSWORD(", b"assword("), rb"""(?i:assword)\(['"](?P<a>[^'"\n]{1,400})['"]\)""", "SET PASSWORD=PASSWORD('«Kx7.pQ2»')"),
     SecretPattern("pgpass", (b"432:", b":5433:", b":5434:", b":*:"), rb"(?:(?:(?<=:\d)|(?<=:\d\d))432|:543[34]|:\*):" + FIELD + b":" + FIELD + rb":(?P<a>(?:[^:\r\n\\]|\\.){1,400}?)[ \t]*$", "db01:5432:*:replicator:«Kx7.pQ2»\n"),
     SecretPattern("docker auth", (b'"auth"',), rb'"auth"[ ]*:[ ]*"(?P<a>[A-Za-z0-9+/]{8,800}={0,2})"', '{"quay.io": {"auth": "«cm9vdDpLeDcucFEy»"}}'),
@@ -68,6 +72,7 @@ SECRET_PATTERNS = (
     SecretPattern("clock key", (b" SHA1 ", b" MD5 ", b" SHA256 ", b" M ", b" AES128 "), rb"(?:(?<=^\d)|(?<=^\d\d)|(?<=^\d\d\d))[ ]+(?:SHA\d+|MD5|M|AES\d+)[ ]+(?P<a>\S{6,400})[ \t]*(?:#.*)?$", "10 SHA1 «HEX:B0285D3A51B5C7E6F0AA»\n"),
     SecretPattern("SNMP community", (b"snmp-server community ",), rb"snmp-server community (?P<a>\S{1,200})", "snmp-server community «n0tpublic» RO"),
     SecretPattern("password", (b"ASSWORD FOR ", b"assword for "), rb"""(?i:assword for) [^\s=]{1,200}[ ]*=[ ]*(?i:PASSWORD\()?['"](?P<a>[^'"\n]{1,400})""", "SET PASSWORD FOR 'r'@'%' = '«Kx7.pQ2»'"),
+    SecretPattern("password", (b"ASSWORD FOR ", b"assword for "), rb"(?i:assword for) [^\s=]{1,200}[ ]*=[ ]*(?P<a>\S)", "SET PASSWORD FOR r = '«Kx7.pQ2»' REPLACE '«Qx7.pQ2»'", narrow=passwords_at),
     SecretPattern("password", (b"secret,id=",), rb"secret,id=[^,\s]{1,80},data=(?P<a>[^,\s]{1,400})", "qemu -object secret,id=s0,data=«Kx7.pQ2»"),
     SecretPattern("cluster key", (b"totem.key ",), rb"totem\.key \(str\) = (?P<a>[^\n]{1,4096})", "totem.key (str) = «Zk2Lw9sBv4TnEo0R»"),
     SecretPattern("cluster key", (b"key:",), rb"(?:(?<=^)|(?<=[ \t]{2})|(?<=^[ \t]))key:[ \t]*(?!/)(?P<a>[^\s:]{16,4096})[ \t]*$", "totem {\n\tkey: «Zk2Lw9sBv4TnEo0R»\n}"),

@@ -35,6 +35,16 @@ _WORD = lazy_compile(r"""["']?(?:(?!</|[;,(]\s*[A-Za-z][\w.-]{0,60}=)[^\s"'])+|.
 _SECRET_WORD = lazy_compile(r"(?:(?!</\w+>|[;,&][A-Za-z][A-Za-z_]{1,20}=[^=\s])(?:\\ |\S))+|.")
 _DIRECTIVE = lazy_compile(r"[$@!.]?[A-Za-z][\w.-]{0,80}")
 _PROGRAM = lazy_compile(r"[-+!@:]{0,3}(?:[\w./@+-]*/[\w.@+-]+|[A-Za-z][\w.-]{0,40}:?)")
+# Process lists show no quotes, so the operator may be part of a password, unless it has blanks around it.
+_NEXT_PROGRAM = lazy_compile(
+    r"(?: ?; | (?:&&|\|\|?) )\s*(?P<program>command|logger|tar|ps|[a-z]{2,20}(?:-[a-z]{2,20}\d?){1,3})(?=\s|$)"
+)
+_HARMLESS_ARGUMENTS = {
+    "logger": lazy_compile(r"""(?: +(?:"[^"$`\\]*"|'[^']*'|[^\s"'$`;&|<>]+))*"""),  # they are in the log anyway
+    "command": lazy_compile(r" -v [a-z][a-z-]{1,40}\d?(?=\s|$)"),
+    "tar": lazy_compile(r" +-?[AcdrtuxajJzZvfpPhkmOSC]{1,8}(?=\s|$)"),
+    "ps": lazy_compile(r" +-?[aAcefFHlLmTuwxZ]{1,8}(?=\s|$)"),
+}
 _OPTION = lazy_compile(r"--?[A-Za-z][\w.-]+")
 _NUMBERED = lazy_compile(r"\d[A-Za-z]+\d|\d{4}")
 _WORD_AND_NUMBER = lazy_compile(r"[A-Za-z]{5,80}\d+")
@@ -65,6 +75,7 @@ class LineValues:
     awaits_value: bool = False
     open_tag: str = ""  # of a secret
     _is_single_value: bool = False  # whether `kind` holds for one value only
+    _is_command: bool = False
 
     def read_setting(self) -> list[PrivateSpan]:
         """Return what may be private in a line of a configuration."""
@@ -82,9 +93,23 @@ class LineValues:
         offset, end = len(self.text) - len(self.text.lstrip()), len(self.text.rstrip())
         program = self.text[offset:].split(None, 1)[0] if has_program and end else ""
         if _PROGRAM.fullmatch(program) and ("/" in program or not looks_like_password(program)):
-            offset += len(program)
+            offset = self._skip_harmless_arguments(program, offset + len(program), end)
+        self._is_command = has_program
         self._read(offset, end, 0)
         return self.spans
+
+    def _skip_harmless_arguments(self, program: str, offset: int, end: int) -> int:
+        pattern = _HARMLESS_ARGUMENTS.get(program.rpartition("/")[2].lstrip("-+!@:"))
+        match = pattern.match(self.text, offset, end) if pattern else None
+        return match.end() if match else offset
+
+    def _read_next_program(self, offset: int, end: int) -> int | None:
+        """Read the program after an operator of the shell, and its harmless arguments; return the next offset."""
+        match = _NEXT_PROGRAM.match(self.text, offset, end) if self._is_command else None
+        if match is None or self.kind in SECRET_KINDS or not _is_name(match["program"]):
+            return None
+        self.kind = SettingKind.UNKNOWN
+        return self._skip_harmless_arguments(match["program"], match.end(), end)
 
     def _skip_separators(self, offset: int, end: int) -> int:
         return _required_match(_SEPARATORS, self.text, offset, end).end()
@@ -147,6 +172,9 @@ class LineValues:
 
     def _read(self, offset: int, end: int, depth: int) -> None:
         while (after := self._skip_separators(offset, end)) < end:
+            if depth == 0 and (after_program := self._read_next_program(offset, end)):
+                offset = after_program
+                continue
             if ";" in self.text[offset:after] and not self.awaits_value:
                 self.kind = SettingKind.UNKNOWN
             elif "[" in self.text[offset:after] and self.kind in SECRET_KINDS:

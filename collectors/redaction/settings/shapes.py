@@ -44,7 +44,7 @@ _RANDOM = lazy_compile(rf"{_TOKEN.pattern}|[A-Za-z]+\d{{4,}}")
 _UUID = lazy_compile(r"[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}")
 _VARIABLE = lazy_compile(r"\$[A-Z_]{2,40}\d?|\$\{[A-Za-z_][\w.]{0,60}\}")
 _SHORT_TOKEN = lazy_compile(
-    r"[%$\\]?[A-Za-z0-9]?|(?:%[>-]?\d?[A-Za-z]|\\[nrt])+|-[A-Za-z0-9]|-X(?:m[sxn]|ss)\d{1,6}[kKmMgG]?"
+    r"[%$\\]?[A-Za-z0-9]?|(?:%[>-]?\d?[A-Za-z]|\\[nrt])+|-[A-Za-z0-9]|-(?![pP])[A-Za-z]{2,4}|-X(?:m[sxn]|ss)\d{1,6}[kKmMgG]?"
 )
 _LONG_OPTION = lazy_compile(r"--[a-z]{2,20}\d?(?:[-_.][a-z]{1,20}\d?){0,8}")
 _WELL_KNOWN = lazy_compile(

@@ -17,6 +17,12 @@ COMMANDS = [
     "/usr/bin/env OTHER=«/blue/harbor» /opt/shop/bin/shopd",
     "/usr/sbin/corosync -f $COROSYNC_OPTIONS",
     "/usr/sbin/crm_resource --restart -r frobnicate",
+    "/bin/tar czf /var/backups/etc.tgz /etc/nginx «sunflower»",
+    "/usr/bin/curl -sSfL «-psun» http://127.0.0.1/status",
+    '/bin/df -P / >/var/tmp/df.last; logger -t sunflower "root file system is fine"; /opt/shop «tangerine»',
+    'logger "tangerine password=«mustang»"',
+    "command -v debian-sa1 > /dev/null && debian-sa1 1 1",
+    "/opt/shop «sunflower;maple-raven»",
 ]
 PLACES = [
     "ExecStart={}\nRestart=always\n",

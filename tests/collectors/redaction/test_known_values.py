@@ -3,6 +3,7 @@
 import base64
 import io
 import json
+import re
 import shlex
 import time
 from collections import Counter
@@ -16,6 +17,7 @@ import pytest
 from collectors.redaction.mask_file import BLOCK, OVERLAP_BYTES, Redactor
 from collectors.redaction.secret_names import PLACEHOLDER, SYSTEM_PATH
 from tests.support.each_row import for_each
+from tests.support.paths import ROOT
 
 SECRETS = [
     "Kx7.pQ2z",
@@ -104,6 +106,40 @@ def test_names_of_the_cluster_are_no_secrets_elsewhere():
     assert b'"kyoto7"/>' in b"".join(known.first_pass("cib.xml", io.BytesIO(cib).read, Counter()))
     line = b"Nov 23 02:01:35 kyoto7 crmd: vip_web started\n"
     assert second_pass(known, line) == line
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "based[7]: info: +  /cib:  @num_updates=4, @update-origin=node01",
+        'based[7]: info: ++ <lrm_rsc_op id="a" crm-debug-origin="do_update_resource"/>',
+        'shop[7]: got {"origin": 1}',
+        "shop {\n    origin: node01\n}\n",
+    ],
+)
+def test_a_word_stays_where_it_is_the_name_of_a_setting(line):
+    assert second_pass(redactor("origin"), f"{line} tried origin".encode()) == f"{line} tried ******".encode()
+
+
+@pytest.mark.parametrize("script", sorted((ROOT / "collectors/node").glob("*.sh")), ids=lambda path: path.name)
+def test_no_word_of_a_program_in_a_process_list_is_searched_for(script):
+    known = Redactor()
+    for line_break in ("\\n", " "):
+        program = script.read_text().replace("\n", line_break)
+        known.learn("services.txt", f"     CGroup: /system.slice/shop.service\n       |-8704 awk {program}\n".encode())
+    searched = [value for value in known.known.values if known.known.needs_word_boundaries(value) is not None]
+    assert [value for value in searched if re.fullmatch(rb"[a-z_-]+", value)] == []
+
+
+def test_the_first_word_of_an_expression_is_hidden_only_where_it_stands():
+    assert (
+        Redactor().mask_text("awk { secret = origin ~ file } of origin") == "awk { secret = ****** ~ file } of origin"
+    )
+
+
+def test_a_password_of_several_words_in_a_trace_is_masked_where_it_is_used():
+    trace = b"+ DB_PASS=winter Zq7Tk2Lm9x\n+ ledgerctl login winter Zq7Tk2Lm9x\n"
+    assert both_passes(Redactor(), trace) == b"+ DB_PASS=******\n+ ledgerctl login ******\n"
 
 
 def test_a_word_is_masked_as_a_word_and_not_inside_others():

@@ -1,6 +1,7 @@
 """Pseudonyms for the hosts that are no running nodes, and none for versions."""
 
 import json
+import re
 from datetime import datetime, timezone
 
 import pytest
@@ -66,3 +67,56 @@ def test_the_manifest_names_no_node_that_sent_nothing(tmp_path):
     assert (
         tmp_path / "out" / "description.txt"
     ).read_text() == "By: ha-report 1, as user1@host2\n  node:    host1, unreachable\n"
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "[Warning] Aborted connection 16 to db: 'shop' user: 'ktanaka' host: 'billingsrv' (Got an error)",
+        "[Note] Slave I/O thread: connected to master 'ktanaka@billingsrv:3306',replication started",
+        "[ERROR] Replica I/O for channel '': Error connecting to source 'ktanaka@billingsrv:3306'.",
+        "[Warning] Hostname 'billingsrv' does not resolve to '10.9.8.5'.",
+        "[Warning] Host name 'billingsrv' could not be resolved",
+        "[Note] 'CHANGE MASTER TO executed'. Previous state master_host='billingsrv', master_port='3306'",
+        "sql: CHANGE MASTER TO MASTER_HOST = 'billingsrv', MASTER_USER = 'ktanaka'",
+        "sql: GRANT ALL ON shop.* TO 'ktanaka'@'%'",
+        '2026-12-29 08:11:58.089 UTC [939] ktanaka@shop ERROR:  relation "x" does not exist',
+        "2026-12-29 08:11:58.089 UTC [939] ktanaka@[unknown] LOG:  connection received: host=billingsrv port=4",
+        "1903:S 29 Dec 2026 08:16:32.032 * Connecting to MASTER billingsrv:6379",
+        "1903:S 29 Dec 2026 08:16:33.032 * REPLICAOF billingsrv:6379 enabled",
+        "1903:M 29 Dec 2026 08:16:33.032 * Replica billingsrv:6379 asks for synchronization",
+        "10:00:00.000Z process pid=812 role=peer -- postgres: ktanaka shop billingsrv(43990) INSERT ;",
+        "10:00:00.000Z process pid=812 role=peer -- postgres: 15/main: ktanaka shop [local] idle ;",
+        "10:00:00.000Z process pid=812 role=peer -- postgres: walsender ktanaka billingsrv(43990) streaming ;",
+        "10:00:00.000Z process pid=812 role=blocker -- sshd: ktanaka@pts/0 ;",
+    ],
+)
+def test_logins_and_hosts_of_database_servers_are_replaced(line):
+    assert not re.search("ktanaka|billingsrv", anonymous(line))
+
+
+def test_the_words_with_which_databases_name_no_login_stay():
+    text = "Aborted connection 9 to db: 'unconnected' user: 'unauthenticated' host: 'connecting host' (closed)"
+    assert anonymous(text) == text
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "psql -U ktanaka -h billingsrv shop",
+        "psql --username ktanaka --host billingsrv",
+        "psql postgresql://ktanaka:Kx7pQ2zz@billingsrv/shop",
+        "mysql -uktanaka -pKx7pQ2zz -hbillingsrv",
+        "mysql --user=ktanaka --password=Kx7pQ2zz --host=billingsrv",
+        "redis-cli --user ktanaka -a Kx7pQ2zz -h billingsrv",
+        "sqlplus ktanaka/Kx7pQ2zz@billingsrv",
+        "runuser ktanaka -c 'PGPASSWORD=Kx7pQ2zz psql \"host=billingsrv user=ktanaka\"'",
+    ],
+)
+def test_no_login_stays_in_the_records_of_the_recorder(tmp_path, command):
+    (tmp_path / "recorder.txt").write_text(
+        f"# ha-report: recorder\nformat 1\n2026-12-29T23:00:19.958Z process pid=7 role=child -- {command} ;\n"
+    )
+    result = CliRunner().invoke(main, ["redact", "--anonymize", str(tmp_path / "recorder.txt"), str(tmp_path / "out")])
+    assert result.exit_code == 0
+    assert not re.search("ktanaka|billingsrv|Kx7pQ2zz", (tmp_path / "out").read_text())

@@ -1,0 +1,114 @@
+"""Masks a document so that it still parses, with the same elements and keys, and checks that it does."""
+
+import re
+from bisect import bisect_right
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from operator import attrgetter
+from typing import NamedTuple
+
+from collectors.redaction.detect import MASK, Secret, apply_masks
+from collectors.redaction.structure.json_syntax import JSON
+from collectors.redaction.structure.model import Quoting, Slot, Syntax
+from collectors.redaction.structure.xml_syntax import XML
+from ha_report.files.safe_regex import lazy_compile
+
+MAX_DOCUMENT_BYTES = 16 << 20  # a larger file is masked block by block, as plain text
+_MAX_SETTINGS_BYTES = 1 << 18  # of YAML and TOML, whose parsers are slow
+_XML_START = lazy_compile(rb"(?:\xef\xbb\xbf)?\s*<[?!A-Za-z_]")
+_JSON_START = lazy_compile(rb'(?:\xef\xbb\xbf)?\s*(?:\{\s*"|\[\s*[\[{"])')
+_SETTINGS_NAME = lazy_compile(r"\.(ya?ml|toml)(?:\.(?:gz|bz2|xz|zst))?$")
+_UTF_8_CHARACTER = rb"[\xc0-\xff][\x80-\xbf]{1,3}"
+
+
+class MaskedText(NamedTuple):
+    """The result of masking."""
+
+    text: bytes
+    is_damaged: bool = False  # it was a document, and has lost its structure
+
+
+def may_be_document(head: bytes) -> bool:
+    """Return whether a file begins like XML or JSON, and so should be masked in one piece."""
+    return bool(_XML_START.match(head) or _JSON_START.match(head))
+
+
+def mask_document(name: str, text: bytes, secrets: Sequence[Secret], counts: Counter[str]) -> MaskedText:
+    """Mask the `secrets` of a text from the file `name`; in a document, or a line of JSON, only values change."""
+    if not secrets:
+        return MaskedText(text)
+    for syntax in _possible_syntaxes(name, text):
+        if (outline := syntax.outline(text)) is not None:
+            masked = apply_masks(text, _fitted(syntax, text, secrets), counts)
+            return MaskedText(masked, is_damaged=syntax.outline(masked) != outline)
+    return MaskedText(apply_masks(text, [*_fitted_to_json_lines(text, secrets)], counts))
+
+
+def xml_value_spans(text: bytes) -> list[Slot] | None:
+    """Return the parts of an XML document that may change, in order; None for any other text."""
+    is_xml = _XML_START.match(text) and XML.outline(text) is not None
+    return [*XML.slots(text)] if is_xml else None
+
+
+def _possible_syntaxes(name: str, text: bytes) -> Iterator[Syntax]:
+    if _XML_START.match(text):
+        yield XML
+    elif _JSON_START.match(text):
+        yield JSON
+    if len(text) <= _MAX_SETTINGS_BYTES and (ending := _SETTINGS_NAME.search(name)):
+        if ending[1] == "toml":
+            from collectors.redaction.structure.toml_syntax import TOML  # noqa: PLC0415 - few bundles have any
+
+            yield TOML
+        else:
+            from collectors.redaction.structure.yaml_syntax import YAML  # noqa: PLC0415 - as above
+
+            yield YAML
+
+
+def _fitted_to_json_lines(text: bytes, secrets: Sequence[Secret]) -> Iterator[Secret]:
+    """Yield the secrets, of which those within a line of JSON are fitted to its values."""
+    if not text.startswith(b'{"') and b'\n{"' not in text:
+        yield from secrets
+        return
+    starts = [0, *(newline.end() for newline in re.finditer(b"\n", text)), len(text) + 1]
+    for number, group in groupby(sorted(secrets), lambda secret: bisect_right(starts, secret.begin)):
+        begin, end, in_line = starts[number - 1], starts[number], [*group]
+        line = text[begin:end]
+        if line.startswith(b'{"') and all(secret.end < end for secret in in_line) and JSON.outline(line) is not None:
+            yield from (part.moved(begin) for part in _fitted(JSON, line, [each.moved(-begin) for each in in_line]))
+        else:
+            yield from in_line
+
+
+def _fitted(syntax: Syntax, text: bytes, secrets: Sequence[Secret]) -> list[Secret]:
+    """Return the parts of the secrets that lie in the slots of a document."""
+    slots, parts = [*syntax.slots(text)], []
+    units = _Units(re.compile(syntax.escape + b"|" + _UTF_8_CHARACTER, re.DOTALL), text, {})
+    for secret in secrets:
+        index = bisect_right(slots, secret.begin, key=attrgetter("end"))
+        while index < len(slots) and (slot := slots[index]).begin < secret.end:
+            begin, end = max(secret.begin, slot.begin), min(secret.end, slot.end)
+            if slot.quoting is Quoting.ALWAYS or (slot.quoting is Quoting.AT_START and begin == slot.begin):
+                parts.append(secret._replace(begin=slot.begin, end=slot.end, mask=b'"%b"' % (secret.mask or MASK)))
+            elif text[begin:end].strip():
+                parts.append(secret._replace(begin=units.around(slot, begin)[0], end=units.around(slot, end)[1]))
+            index += 1
+    return parts
+
+
+class _Units(NamedTuple):
+    """Finds the escapes and the characters of several bytes in a text."""
+
+    pattern: re.Pattern[bytes]
+    text: bytes
+    by_slot: dict[Slot, list[tuple[int, int]]]
+
+    def around(self, slot: Slot, offset: int) -> tuple[int, int]:
+        """Return the span of the unit that `offset` would split; an empty span if there is none."""
+        if slot not in self.by_slot:
+            self.by_slot[slot] = [unit.span() for unit in self.pattern.finditer(self.text, slot.begin, slot.end)]
+        spans = self.by_slot[slot]
+        index = bisect_right(spans, (offset, 0)) - 1
+        return spans[index] if index >= 0 and offset < spans[index][1] else (offset, offset)
