@@ -113,6 +113,7 @@ def test_a_cut_cib_does_not_overrule_the_status_beside_it(tmp_path):
 
 def test_a_cib_that_masking_has_damaged_is_called_so(tmp_path):
     damaged = CIB.replace(" epoch=", " update-******=")
+    write(tmp_path, {"alpha/messages": FAILED.replace("19:", "10:")})
     write(tmp_path, {"beta/crm_mon.txt": STATUS} | {f"beta/pe-input-{number}": damaged for number in range(5)})
     status, text = shown("--all", tmp_path)
     assert (status, "Down now: web" in text) == (3, True)
