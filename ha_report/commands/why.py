@@ -1,6 +1,7 @@
 """The command `why`: says why a resource runs on a node, may run there, or may not."""
 
 from datetime import tzinfo
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 import click
@@ -93,7 +94,7 @@ def why(
 
     SOURCE is a bundle, or a CIB that includes the cluster's status. RESOURCE is a primitive, group, clone or bundle;
     the default is every resource that is down. With NODE, each reason is traced to its root. With
-    --incident, it explains the last decision while that incident's service was down, or with --moves its moves.
+    --incident, it explains the decision that kept that incident's service down longest, or with --moves its moves.
 
     \b
     ha-report why incident.tar.xz
@@ -222,7 +223,10 @@ class _Question(NamedTuple):
 
 
 def _moment_of(data: ClusterData, incident: Incident) -> str | None:
-    """Return the time of the scheduler's last input during an incident's outage; None if the incident is not over."""
+    """Return the time of the scheduler's input that held longest during an outage; None if the incident is not over.
+
+    The last input only shows the service about to start.
+    """
     if incident.end_us is None:
         return None
     period, outage = period_of(data, incident, SECOND), incident.main_outage
@@ -232,8 +236,11 @@ def _moment_of(data: ClusterData, incident: Incident) -> str | None:
             f"These files contain no scheduler input from incident {incident.number}.\n"
             f"Add --moves, or see what the logs tell with `ha-report show --incident {incident.number}`."
         )
-    while_down = Window(None, outage.end.latest_us if outage and outage.end else None)
-    return instant(max(filter(while_down.holds, times_us), default=times_us[0])).isoformat()
+    end_us = (outage and outage.end and outage.end.latest_us) or incident.end_us
+    begin_us = (outage and outage.begin.earliest_us) or times_us[0]
+    limits_us = [min(max(time_us, begin_us), end_us) for time_us in (*times_us, end_us)]
+    held_us = {time_us: until - since for time_us, (since, until) in zip(times_us, pairwise(limits_us), strict=True)}
+    return instant(max(held_us, key=held_us.__getitem__)).isoformat()
 
 
 def _down_resources(data: ClusterData, earlier: EvaluatedCib | None, at_us: int | None) -> list[str]:

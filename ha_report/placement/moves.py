@@ -134,7 +134,7 @@ def _lifted_obstacle(data: ClusterData, name: str, node: Node | None, time_us: i
 def _move_from_log(data: ClusterData, name: str, event: TimedEvent) -> Move | None:
     """Return a move as the log has it, such as "Move r_ip (node01 -> node02) due to node availability"."""
     nodes = _ROLES.sub(" ", event.value_text).split()
-    if not nodes:
+    if not nodes or _is_blocked(event):
         return None
     before = nodes[0] if event.operation != "Start" else None
     after = None if event.operation == "Stop" else nodes[-1]
@@ -150,6 +150,11 @@ def _move_from_log(data: ClusterData, name: str, event: TimedEvent) -> Move | No
         text = Phrase("The scheduler's log gives no reason, and its input for this time is missing")
     source = Source(event.file, event.line)
     return Move(event.time_us, before, after, (Reason("log", text),), source)
+
+
+def _is_blocked(plan: TimedEvent) -> bool:
+    """Say whether the scheduler lists an action that cannot run: "due to no quorum (blocked)", or "(node01 - blocked)"."""
+    return plan.reason_text.removesuffix(")").endswith("blocked") or plan.value_text.endswith("- blocked")
 
 
 def _preceding_event(data: ClusterData, names: set[str], node: str | None, time_us: int) -> Statement | None:
