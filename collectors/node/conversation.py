@@ -42,12 +42,14 @@ class Conversation:
 
     def run(self, program: str) -> str | None:
         """Return what went wrong and what to do about it, None if nothing did; raises UserError if there is no ssh."""
+        self.access = self.access.for_node(self.node)
         problem, status, errors = self._attempt(program, is_slow=False)
         address = self.access.addresses.get(self.node, "") if self.node else ""
         if self.greeting is None and "Could not resolve hostname" in errors and ssh.NODE_NAME.fullmatch(address):
             self.access = replace(self.access, options=(*self.access.options, f"-o HostName={address}"))
             problem, status, errors = self._attempt(program, is_slow=False)
-        if self.greeting is None and _SLOW_SSHD.search(errors):
+        is_expected = self.node not in self.access.lost_nodes  # a frozen machine accepts connections, too
+        if self.greeting is None and is_expected and _SLOW_SSHD.search(errors):
             problem, status, errors = self._attempt(program, is_slow=True)
         if problem is None and status == 0:
             return None
@@ -104,7 +106,7 @@ class Conversation:
         return bool(activity)
 
     def _timeout_message(self) -> str:
-        if self.greeting is None:
+        if self.greeting is None or self.node in self.access.lost_nodes:
             return ssh.no_answer_message(self.access, self.node)
         return f"it was given up at {_now()}, after {self.access.idle_timeout_s} s without progress (see --ssh-timeout)"
 

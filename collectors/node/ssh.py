@@ -12,7 +12,7 @@ import subprocess
 import tempfile
 import threading
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import IO, cast
 
 from ha_report.errors import UserError
@@ -25,6 +25,7 @@ NODE_NAME = lazy_compile(r"[A-Za-z0-9_][A-Za-z0-9_.:%-]{0,252}")
 ASKPASS = '#!/bin/sh\ncase $1 in *[Pp]assword*) printf "%s\\n" "$HA_REPORT_PASSWORD" ;; *) exit 1 ;; esac\n'
 SHELL = "/bin/sh -s"
 IDLE_TIMEOUT_FACTOR = 15  # the idle timeout, in multiples of the connect timeout
+LOST_NODE_TIMEOUT_S, LOST_NODE_IDLE_FACTOR = 3, 4  # the same for a node that is probably off, frozen or cut off
 PROGRESS_LINE = lazy_compile(r"^ha-report-waits: (.{1,200})\n", re.MULTILINE)  # on standard error; see node.sh
 
 
@@ -40,11 +41,21 @@ class Access:
     sudo: bool = False
     environment: Mapping[str, str] = field(default_factory=dict)  # for a password
     addresses: Mapping[str, str] = field(default_factory=dict)  # of remote nodes, for names that do not resolve
+    lost_nodes: frozenset[str] = (
+        frozenset()
+    )  # that the cluster has lost or is about to fence: nobody waits long for them
+    idle_factor: int = IDLE_TIMEOUT_FACTOR
+
+    def for_node(self, node: str | None) -> "Access":
+        """Return the settings for one node."""
+        if node not in self.lost_nodes:
+            return self
+        return replace(self, timeout_s=min(self.timeout_s, LOST_NODE_TIMEOUT_S), idle_factor=LOST_NODE_IDLE_FACTOR)
 
     @property
     def idle_timeout_s(self) -> int:
         """How long a node that has accepted the connection may show no progress, at the login or later."""
-        return self.timeout_s * IDLE_TIMEOUT_FACTOR
+        return self.timeout_s * self.idle_factor
 
     @property
     def chosen_options(self) -> list[str]:
@@ -170,7 +181,7 @@ def ssh_argv(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
     timeout_s = access.idle_timeout_s if is_slow else access.timeout_s
     # It covers the exchange of keys, too.  sshd answers no keepalive while PAM opens the session.
     argv += ["-o", f"ConnectTimeout={timeout_s}"]
-    argv += ["-o", f"ServerAliveInterval={access.timeout_s}", "-o", f"ServerAliveCountMax={IDLE_TIMEOUT_FACTOR}"]
+    argv += ["-o", f"ServerAliveInterval={access.timeout_s}", "-o", f"ServerAliveCountMax={access.idle_factor}"]
     if access.asks_password:
         argv += ["-o", "NumberOfPasswordPrompts=1"]
     remote_command = f"exec sudo -n -- {SHELL}" if access.sudo else f"exec {SHELL}"
@@ -201,13 +212,18 @@ KNOWN_ERRORS = (
     (r"Permission denied|Too many authentication failures", "ssh cannot log in without a password",
      "set up a key with ssh-copy-id {options}, or give the password with --ask-password"),
     (r"Could not resolve hostname|Name or service not known", "cannot resolve the host name", "add it to /etc/hosts or ~/.ssh/config"),
-    (r"Connection refused", "sshd is not listening (connection refused)", "start sshd there, or name its port in ~/.ssh/config"),
+    (r"Connection refused", "sshd is not listening (connection refused)", "unless it is booting, start sshd there, or name its port in ~/.ssh/config"),
     (r"No route to host|Network is unreachable", "it does not answer", "is it up? try: {ssh}"),
     (r"timed out|not responding", "it does not answer", "if it is only slow, raise --ssh-timeout; is it up? try: {ssh}"),
     (r"Bad configuration option|unknown option|Bad owner or permissions", "ssh does not accept its options", "see -X and -F"),
     (r"no room for a temporary folder", "it has no disk space left", "free some space there"),
     (r"Connection (?:closed|reset)|Broken pipe|lost connection|kex_exchange_identification", "the connection was lost", "is it rebooting?"),
 )  # fmt: skip
+# How a node answers that is off, booting, frozen or cut off.
+_SIGNS_OF_ABSENCE = lazy_compile(
+    r"Connection (?:refused|closed|reset)|No route to host|Network is unreachable|timed out|not responding|System is booting"
+)
+LOST_NODE_MESSAGE = "it does not answer, and the cluster has lost or fenced it; try again when it is back"
 
 
 def login_command(access: Access, node: str) -> str:
@@ -217,6 +233,8 @@ def login_command(access: Access, node: str) -> str:
 
 def no_answer_message(access: Access, node: str | None) -> str:
     """Return the message for a node, or this machine, on which the program did not start in time."""
+    if node in access.lost_nodes:
+        return LOST_NODE_MESSAGE
     message = f"it did not answer within {access.idle_timeout_s} s; if it is only slow, raise --ssh-timeout"
     if node:
         return f"{message}; is it up? try: {login_command(access, node)}"
@@ -228,6 +246,8 @@ def explain_failure(errors: str, status: int, node: str, access: Access | None =
     if access and access.asks_password and "Permission denied" in errors:
         return "the password was refused; try again, or name another user with -u"
     login = access or Access()
+    if node in login.lost_nodes and _SIGNS_OF_ABSENCE.search(errors):
+        return LOST_NODE_MESSAGE
     # ssh prints this command with the file that it used.
     keygen = re.search(r"ssh-keygen -f .* -R .*", errors)
     commands = {

@@ -1,18 +1,19 @@
 """The command `status`: asks the cluster for its CIB, gathers logs if something is wrong, and prints what `show` would."""
 
+from contextlib import ExitStack, suppress
 from pathlib import Path
-from typing import NamedTuple
 
 import click
 
 from collectors import live_status
 from ha_report import __version__
-from ha_report.cluster.cluster_data import ClusterData
 from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.show import Printout, ViewOptions, answer_on, print_and_exit
-from ha_report.commands.status_scope import Scope, has_absent_node, scope_of
+from ha_report.commands.status_line import has_changed, state_line
+from ha_report.commands.status_queries import LiveState, Login, live_state, state_of_quorate_peer
+from ha_report.commands.status_scope import Scope, has_absent_node, lost_nodes, scope_of
 from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead, UserError
@@ -23,30 +24,6 @@ from ha_report.reading import read_cluster_data
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 from reports.terminal.brief_view import state_and_headline
-
-
-class _Login(NamedTuple):
-    """How the nodes are reached."""
-
-    from_node: str | None
-    user: str | None
-    ssh_config: str | None
-    sudo: bool
-
-    def output_of(self, command: tuple[str, ...]) -> bytes | None:
-        """Return what a command prints on the node that is asked; None if it fails."""
-        if self.from_node is None:
-            return live_status.local_output(("sudo", "-n", *command) if self.sudo else command)
-        from collectors.node.ssh import Access  # noqa: PLC0415 - a healthy node needs none of the collector
-
-        access = Access(config=self.ssh_config, user=self.user, sudo=self.sudo)
-        return live_status.remote_output(command, self.from_node, access)
-
-    def arguments(self) -> list[str]:
-        """Return the same as options of `collect`."""
-        values = {"--from-node": self.from_node, "--user": self.user, "--ssh-config": self.ssh_config}
-        words = [f"{name}={value}" for name, value in values.items() if value]
-        return [*words, "--sudo"] if self.sudo else words
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -92,37 +69,67 @@ def status(
     view.validate(has_choice=choice is not None)
     options.window_of(begin, None, None)
     with temporary_folder() as folder:
-        answer, problems = _examine(folder, _Login(from_node, user, ssh_config, sudo), begin, view, choice)
+        answer, problems = _examine(folder, Login(from_node, user, ssh_config, sudo), begin, view, choice)
     print_and_exit(answer, view, problems)
 
 
 def _examine(
-    folder: Path, login: _Login, begin: str | None, view: ViewOptions, choice: str | None
+    folder: Path, login: Login, begin: str | None, view: ViewOptions, choice: str | None
 ) -> tuple[Printout, list[str]]:
-    """Return the answer and what it lacks.  If no logs can be had, it rests on the CIB."""
-    cib = login.output_of(live_status.CIB_QUERY)
-    if not cib:
-        return _from_logs(folder, login, Scope(begin), None, view, choice)
-    (folder / "cib.xml").write_bytes(cib)
-    with read_cluster_data([str(folder / "cib.xml")], None, lambda _: None) as (data, problems):
-        data.sources = ["cibadmin --query"]
-        if begin is None and choice is None and (healthy := _healthy_answer(data, view)):
+    """Return the answer and what it lacks.  The text format gets the state at once, as the logs can take a minute."""
+    with ExitStack() as open_files:
+        live = open_files.enter_context(live_state(folder, login))
+        if live is None:
+            return _from_logs(folder, login, Scope(begin), None, view, choice)
+        if begin is None and choice is None and (healthy := _healthy_answer(live, view)):
             note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
-            return _with_note(healthy, note, view), problems
-        scope = Scope(begin)
-        if begin is None:
-            scope = scope_of(data, _last_fencings(folder, login) if has_absent_node(data) else {})
-        try:
-            return _from_logs(folder, login, scope, cib, view, choice)
-        except UserError as error:
-            if choice is not None:
-                raise
-            return answer_on(data, view), [*problems, "only the CIB was read", *error.message.splitlines()]
+            return _with_note(healthy, note, view), live.problems
+        _print_state(live, view)
+        if live.is_own_view and (quorate := open_files.enter_context(state_of_quorate_peer(folder, live))):
+            live = quorate
+            _print_state(live, view)
+        answer, problems = _explanation(folder, login, live, begin, view, choice)
+        if view.form == "text":
+            answer = _with_later_state(folder, live, answer._replace(text=f"\n{answer.text}"), view)
+        return answer, problems
 
 
-def _healthy_answer(data: ClusterData, view: ViewOptions) -> Printout | None:
+def _print_state(live: LiveState, view: ViewOptions) -> None:
+    if view.form == "text":
+        line = state_line(live)
+        click.echo("\n".join(options.terminal(view.language).wrapped(line, "", "  ")))
+
+
+def _explanation(
+    folder: Path, login: Login, live: LiveState, begin: str | None, view: ViewOptions, choice: str | None
+) -> tuple[Printout, list[str]]:
+    """Return the answer from the logs.  If none can be had, it rests on the CIB."""
+    data = live.data
+    scope = Scope(begin, lost=lost_nodes(data))
+    if begin is None:
+        scope = scope_of(data, _last_fencings(folder, live.login) if has_absent_node(data) else {})
+    scope = scope._replace(lost=scope.lost - {login.node_among(scope.lost)})  # it has just answered
+    try:
+        return _from_logs(folder, login, scope, live.cib, view, choice)
+    except UserError as error:
+        if choice is not None:
+            raise
+        return answer_on(data, view), [*live.problems, "only the CIB was read", *error.message.splitlines()]
+
+
+def _with_later_state(folder: Path, first: LiveState, answer: Printout, view: ViewOptions) -> Printout:
+    """Ask the cluster again, and add its state if that has changed."""
+    with suppress(UserError), live_state(folder, first.login) as later:
+        if later and has_changed(first, later):
+            note = Phrase("The state has changed while the logs were read. {state}", state=state_line(later))
+            return _with_note(answer._replace(text=f"{answer.text}\n"), note, view)
+    return answer
+
+
+def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:
     """Return the answer if the CIB shows nothing wrong: by default, only the state and the headline."""
-    if data.failed_operations:
+    data = live.data
+    if data.failed_operations or live.is_own_view:
         return None
     summary = build_summary(data, findings_of(data), version=__version__, is_short=True)
     if not summary.headline.is_healthy:
@@ -135,7 +142,7 @@ def _healthy_answer(data: ClusterData, view: ViewOptions) -> Printout | None:
     return Printout("\n".join(state_and_headline(summary, options.terminal(view.language))), None)
 
 
-def _last_fencings(folder: Path, login: _Login) -> dict[str, int]:
+def _last_fencings(folder: Path, login: Login) -> dict[str, int]:
     """Return when each node was last fenced: the CIB does not say when a node was lost."""
     path = folder / "crm_mon.xml"
     path.write_bytes(login.output_of(live_status.FENCING_QUERY) or b"")
@@ -148,7 +155,7 @@ def _last_fencings(folder: Path, login: _Login) -> dict[str, int]:
 
 
 def _from_logs(
-    folder: Path, login: _Login, scope: Scope, cib: bytes | None, view: ViewOptions, choice: str | None
+    folder: Path, login: Login, scope: Scope, cib: bytes | None, view: ViewOptions, choice: str | None
 ) -> tuple[Printout, list[str]]:
     from ha_report.commands.status_gathering import gather  # noqa: PLC0415 - a healthy node needs none of the collector
 

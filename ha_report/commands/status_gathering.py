@@ -32,7 +32,7 @@ def gather(dest: Path, scope: Scope, cib: bytes | None, login: list[str]) -> Man
     access = Access(config=options.ssh_config, user=options.user, sudo=options.sudo)
     job = _job(options, access, scope, cib)
     manifest = job.manifest
-    access = replace(access, addresses=manifest.asked.get("addresses", {}))
+    access = replace(access, addresses=manifest.asked.get("addresses", {}), lost_nodes=scope.lost)
     run = CollectionRun(job.scope, access, Redactor(), lambda _: None, here=job.local_node)
     manifest.nodes = run.run(job.items_by_node, dest)
     if all(node.state == UNREACHABLE for node in manifest.nodes):

@@ -11,6 +11,7 @@ from ha_report.incidents.present_state import present_state
 from ha_report.times import SECOND, microseconds
 
 _MARGIN_S = 12 * 3600  # as `collect` has by default; the change that led to a failure is often hours older
+_FEW_NODES = 4  # all are asked: a node that has no part in the failure may be the only witness of an earlier loss
 
 
 class Scope(NamedTuple):
@@ -19,11 +20,17 @@ class Scope(NamedTuple):
     begin: str | None = None
     end: str | None = None
     nodes: frozenset[str] | None = None
+    lost: frozenset[str] = frozenset()  # nodes that get only a short time to answer
 
 
 def has_absent_node(data: ClusterData) -> bool:
     """Say whether any node is not a member in good standing."""
     return not all(node.is_active for node in data.nodes)
+
+
+def lost_nodes(data: ClusterData) -> frozenset[str]:
+    """Return the nodes that the cluster has lost or is about to fence."""
+    return frozenset(node.name for node in data.nodes if node.is_offline or node.is_unclean)
 
 
 def scope_of(data: ClusterData, fenced_us: Mapping[str, int]) -> Scope:
@@ -39,10 +46,12 @@ def scope_of(data: ClusterData, fenced_us: Mapping[str, int]) -> Scope:
     now_s = int(time.time())
     times_s = [min(time_us // SECOND, now_s) if time_us else now_s for time_us in times_us] or [now_s]
     end_s = max(times_s) + _MARGIN_S
+    needs_all_nodes = has_absent_node(data) or state.outages or len(data.nodes) <= _FEW_NODES
     return Scope(
         begin=f"@{max(min(times_s) - _MARGIN_S, 0)}",
         end=f"@{end_s}" if end_s < now_s else None,
-        nodes=None if has_absent_node(data) or state.outages else _nodes_concerned(data),
+        nodes=None if needs_all_nodes else _nodes_concerned(data),
+        lost=lost_nodes(data),
     )
 
 

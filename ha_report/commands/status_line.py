@@ -1,0 +1,72 @@
+"""Words the state that `status` prints before it has any log.  A CIB does not show since when anything is down."""
+
+from collections.abc import Iterator
+
+from ha_report.commands.status_queries import LiveState
+from ha_report.content.answer.state_lines import IN_DOUBT, LABELS, UNKNOWN_STATE, nodes_text, nothing_down_text
+from ha_report.history.recent_failures import services_in_doubt
+from ha_report.history.service_state import service_state
+from ha_report.history.service_state_model import ServiceState
+from ha_report.masking.mask import Mask
+from ha_report.placement.intended_stops import stopped_as_configured
+from ha_report.translation import Phrase
+from reports.summary.summary_data import StateLine, is_state_unknown
+from reports.text.formatting import list_text
+
+
+def state_line(live: LiveState) -> str:
+    """Return what is down, and whose view that is unless it is the cluster's."""
+    state = _state_of(live)._replace(in_doubt=services_in_doubt(live.data, live.time_us))
+    words = {"node": live.node, "state": Phrase.joined(_parts(live, state), "; ")}
+    if live.data.cluster.dc is None:
+        line = Phrase("Only the view of {node}, which has no DC: {state}", **words)
+    elif live.is_own_view:
+        line = Phrase("Only the view of {node}, which has no quorum: {state}", **words)
+    elif live.is_from_peer:
+        line = Phrase("From {node}, which has quorum: {state}", **words)
+    else:
+        line = words["state"]
+    return Mask(live.data)(line)
+
+
+def has_changed(first: LiveState, later: LiveState) -> bool:
+    """Say whether other services or nodes are in trouble than before, or a service has failed again."""
+    before, after = (
+        (live.is_own_view, list(_parts(live, _state_of(live))), services_in_doubt(live.data, later.time_us))
+        for live in (first, later)
+    )
+    return before != after
+
+
+def _state_of(live: LiveState) -> ServiceState:
+    return service_state(live.data, frozenset(stopped_as_configured(live.data)))
+
+
+def _parts(live: LiveState, state: ServiceState) -> Iterator[str]:
+    if is_state_unknown(state):
+        yield UNKNOWN_STATE
+        return
+    services = [
+        (label, [outage.name for outage in state.outages if outage.trouble == trouble])
+        for trouble, label in LABELS.items()
+    ]
+    services += [
+        (Phrase("Degraded"), [clone.name for clone in state.degraded]),
+        (IN_DOUBT, [service.name for service in state.in_doubt]),
+    ]
+    if not any(names for _, names in services):
+        yield nothing_down_text(state, is_sure=False)
+    for label, names in (*services, *_nodes_in_trouble(live, state)):
+        if names:
+            yield StateLine("bad", label, list_text(names)).full_text
+    yield nodes_text(state.members, state.in_maintenance)
+
+
+def _nodes_in_trouble(live: LiveState, state: ServiceState) -> list[tuple[str, list[str]]]:
+    members = [node.name for node in live.data.nodes if node.is_unclean and not node.is_offline]
+    absent = [node for node in state.members.down if node.name not in members]
+    return [
+        (Phrase("Node to be fenced"), members),
+        (Phrase("Node down"), [node.name for node in absent if node.is_confirmed_down]),
+        (Phrase("Node lost"), [node.name for node in absent if not node.is_confirmed_down]),
+    ]
