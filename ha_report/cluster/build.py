@@ -13,6 +13,7 @@ from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
 from ha_report.cluster.model.node_system import SystemFacts
 from ha_report.cluster.nodes.leftover_nodes import nodes_unknown_to_corosync, split_off_leftovers
+from ha_report.cluster.nodes.own_views import has_not_joined, views_of_cluster, without_states
 from ha_report.cluster.nodes.remote_node_actions import correct_remote_node_names
 from ha_report.cluster.operations.assign_agent_lines import attribute_agent_lines
 from ha_report.cluster.operations.execution import recovery_times
@@ -43,6 +44,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     snapshots = sorted(readings.snapshots, key=_snapshot_sort_key)
     for snapshot in snapshots:
         snapshot.nodes, snapshot.leftovers = split_off_leftovers(snapshot.nodes)
+    snapshots = [without_states(snapshot) if has_not_joined(snapshot) else snapshot for snapshot in snapshots]
     agents = {resource: agent for snapshot in snapshots for resource, agent in snapshot.agents.items()}
     events_by_time = sorted(readings.events, key=untimed_first)
     correct_remote_node_names(readings, events_by_time)
@@ -58,10 +60,10 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         sources=sources,
         event_rows=sorted(attribute_agent_lines(readings.events, agents), key=_event_sort_key),
         failed_operations=failed,
-        cluster=_cluster_facts(snapshots, events_by_time, readings.programs),
+        cluster=_cluster_facts(views_of_cluster(snapshots), events_by_time, readings.programs),
         nodes=[],
         resources=[],
-        fail_counts=_last_fail_counts(snapshots),
+        fail_counts=_last_fail_counts(views_of_cluster(snapshots)),
         attributes={},
         snapshots=snapshots,
         inputs=readings.inputs,

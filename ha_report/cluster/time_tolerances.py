@@ -30,6 +30,7 @@ GATHERING_BY_HAND = 3600 * SECOND  # people save the status of one node after th
 
 SAME_BOOT = 120 * SECOND  # dmesg, wtmp, the journal and a syslog date the start of the kernel differently
 KERNEL_REPLAYED = 20 * SECOND  # a log can get the kernel's first messages twice
+LOGGER_TO_BOOT = 300 * SECOND  # in an orderly reboot, from the last line of the logger to the first of the kernel
 CLUSTER_AFTER_BOOT = 300 * SECOND  # from the start of the kernel to that of the cluster
 IMMEDIATE_SHUTDOWN_DELAY = 60 * SECOND  # from a request to the shutdown
 SCHEDULED_SHUTDOWN_DELAY = 24 * 3600 * SECOND  # the same, if the request names a time of day

@@ -49,7 +49,7 @@ NEEDS: Mapping[str, Callable[[ClusterData], object]] = {
     ),
     "fencing.recorded_fencings": lambda data: fencings(data) or uncleared_slots(data),
     "messages.running_services": lambda data: any(file.path.endswith(SERVICE_LOGS_FILE) for file in data.inputs),
-    "network.cluster_network_setup": lambda data: separated_nodes(data) or any(node.is_offline for node in data.nodes),
+    "network.cluster_network_setup": lambda data: separated_nodes(data) or _shows_absent_node(data),
     "network.split_brain": lambda data: partitions(data) or separated_nodes(data),
     "nodes.full_disks": machine_facts,
     "nodes.hung_machines": lambda data: hangs(data) or events_of(data, "kernel-bug"),
@@ -93,7 +93,7 @@ def rule_modules() -> tuple[str, ...]:
 
 
 def _shows_absent_node(data: ClusterData) -> bool:
-    nodes = chain(data.nodes, *(snapshot.nodes for snapshot in data.snapshots))
+    nodes = chain(data.nodes, *(snapshot.unjoined_nodes or snapshot.nodes for snapshot in data.snapshots))
     return any(node.is_offline or node.is_unclean or node.lowercase_state == "pending" for node in nodes)
 
 

@@ -7,6 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
+from ha_report.cluster.nodes.links_after_leave import follows_clean_leave
 from ha_report.cluster.nodes.membership_changes import join_times, label_for_node_id, node_names
 from ha_report.cluster.nodes.partitions import Partition, partitions
 from ha_report.cluster.nodes.signs_of_life import in_ring_until, silent_since
@@ -66,6 +67,8 @@ def _links_by_writer(data: ClusterData) -> Iterator[Fact]:
             if "Pacemaker" not in event.text:
                 yield from (fact._replace(end=Bounds(fact.time_us, None)) for fact in down.pop(event.writer).values())
         elif (link := _link_of(data, event)) and event.value_text.lower() in _LINK_DOWN_STATES:
+            if follows_clean_leave(data, event):
+                continue
             peers = (link[0],) if link[0] else ()
             fact = Fact(
                 FactKind.LINK_DOWN,

@@ -8,7 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDING
+from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDING, SETTLED
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.of_cluster import quorum_loss_facts
 from ha_report.facts.of_failures import last_failure
@@ -324,18 +324,46 @@ def _unpromoted_periods(data: ClusterData, name: str) -> Iterator[Fact]:
     for run in with_run_before_logs(data, FactKind.PROMOTED, name):
         end = last.fact.end if last else None
         if last and end and _is_gap_before(data, run, end.latest_us):
-            gap = Fact(FactKind.NOT_PROMOTED, end, run.fact.begin, name, sources=run.fact.sources[:1])
+            gap = Fact(
+                FactKind.NOT_PROMOTED,
+                _since_failure_of_peer(data, last, end),
+                run.fact.begin,
+                name,
+                sources=run.fact.sources[:1],
+            )
             yield _with_cause(data, gap, last)
         if last is None or run_end_us(run) >= run_end_us(last):
             last = run
     end = last.fact.end if last else None
     if _ends_unpromoted(data, name) and (last is None or end is not None):
-        begin, shown_us = end or UNKNOWN_TIME, _last_state_us(data)
+        begin = _since_failure_of_peer(data, last, end) if last and end else UNKNOWN_TIME
+        shown_us = _last_state_us(data)
         is_logged = begin.latest_us and (shown_us is None or is_observed(data, name, begin.latest_us, shown_us))
         if not is_logged:
             begin = within(begin.earliest_us, shown_us)
         fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=resource_location(data, name).sources[:1])
         yield _with_cause(data, fact, last) if last else fact
+
+
+def _since_failure_of_peer(data: ClusterData, last: BoundedRun, end: Bounds) -> Bounds:
+    """Return when the last of several promoted instances stopped serving, if it failed.
+
+    It may have done so as soon as a peer failed just before: Galera's instances need a majority.
+    """
+    if end.earliest_us is None or last.ended_by is None or last.ended_by.cause != PeriodCause.FAILURE:
+        return end
+    since_us = last_of(end.earliest_us - SETTLED, last.fact.begin.latest_us)
+    peers = _failed_promotions(data, last.first.resource).overlapping(since_us + 1, end.latest_us or end.earliest_us)
+    return Bounds(first_of(end.earliest_us, *(peer.earliest_us for peer in peers)), end.latest_us)
+
+
+@per_cluster
+def _failed_promotions(data: ClusterData, name: str) -> TimeIndex[Bounds]:
+    """Return when promoted instances ended by a failure, indexed by the time at which that was certain."""
+    runs = runs_of(data, FactKind.PROMOTED).get(name, ())
+    failed = (run.fact.end for run in runs if run.ended_by and run.ended_by.cause == PeriodCause.FAILURE)
+    ends = (end for end in failed if end and end.latest_us)
+    return TimeIndex(ends, lambda end: (end.latest_us or START_OF_TIME, end.latest_us or START_OF_TIME))
 
 
 def _is_gap_before(data: ClusterData, run: BoundedRun, demoted_us: int | None) -> bool:

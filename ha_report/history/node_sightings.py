@@ -37,6 +37,7 @@ from ha_report.cluster.time_tolerances import (
     ROUNDING,
 )
 from ha_report.history.log_times import CONTROLLER_EVENTS, LogTimes
+from ha_report.history.lone_starts import is_alone
 from ha_report.history.model import AWAY_STATES, Membership
 from ha_report.history.statuses import ClusterStatus, statuses
 
@@ -76,6 +77,7 @@ class Sighting(NamedTuple):
 def node_sightings(data: ClusterData, times: LogTimes) -> list[Sighting]:
     """Return all observations of the cluster's nodes, except unnamed nodes and Heartbeat's ping hosts."""
     sightings = [*_from_own_logs(data, times), *_from_peer_logs(data), *_from_statuses(data, times)]
+    sightings = [sighting for sighting in sightings if not _is_unseen_by_others(data, times, sighting)]
     sightings += _from_corosync_deaths(data)
     sightings += _from_any_line(data, {sighting.node for sighting in sightings})
     sightings += _from_larger_sides(data, {sighting.node for sighting in sightings})
@@ -99,6 +101,11 @@ def node_sightings(data: ClusterData, times: LogTimes) -> list[Sighting]:
         if observed.node in cutoff_us
         and (observed.order_us < cutoff_us[observed.node] or observed.state in AWAY_STATES)
     ]
+
+
+def _is_unseen_by_others(data: ClusterData, times: LogTimes, sighting: Sighting) -> bool:
+    """Say whether only a node itself takes it for a member: it has rejoined when the others see it."""
+    return sighting.state is Membership.ONLINE and is_alone(data, times, sighting.node, sighting.order_us)
 
 
 def _sighting_from(event: Event, node: str, state: Membership, basis: int, time_us: int | None) -> Sighting:

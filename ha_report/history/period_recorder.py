@@ -195,7 +195,10 @@ class PeriodRecorder:
             self._observe(observation._replace(role=before.role) if is_lost else observation)
         elif before is None or not self._is_outdated(status, before, observation):
             after_us = before.confirmed_us if before else None
-            self._observe(with_recorded_begin(status, observation, after_us))
+            recorded = with_recorded_begin(status, observation, after_us)
+            self._observe(recorded)
+            if recorded != observation:  # it has been so from that operation until the status
+                self._observe(observation)
 
     def _is_on_reconnected_node(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
         """Say whether a resource ran on a remote node that has just reconnected: it is shown as stopped until its probe."""

@@ -24,6 +24,7 @@ from ha_report.cluster.time_tolerances import (
     DUMP_SAVED,
     EARLIEST_JOIN,
     IMMEDIATE_SHUTDOWN_DELAY,
+    LOGGER_TO_BOOT,
     LOGGING_AFTER_STOP,
     LONGEST_SHUTDOWN,
     LONGEST_TOKEN,
@@ -276,7 +277,9 @@ def _sbd_reset_reasons(data: ClusterData, boot: Boot, sbd_reports: Mapping[str, 
 
 def _clean_shutdown_line(boot: Boot) -> Source | None:
     lines = [line for line in boot.tail if _CLEAN_SHUTDOWN.search(line.text)]
-    if any("Stopped target " in line.text for line in boot.tail):  # the logger may be stopped before the last steps
+    has_booted_soon = boot.last_us is not None and boot.time_us - boot.last_us <= LOGGER_TO_BOOT
+    # The logger may be stopped before the last steps, or on its own long before a crash.
+    if has_booted_soon or any("Stopped target " in line.text for line in boot.tail):
         lines += (line for line in boot.tail[-1:] if "syslogd" in line.text and "exiting on signal 15" in line.text)
     return Source(lines[0].file, lines[0].line) if lines else None
 

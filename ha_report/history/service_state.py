@@ -15,6 +15,7 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
+from ha_report.cluster.nodes.own_views import has_unjoined_view
 from ha_report.copies.drbd_health import blocked_devices, degraded_devices
 from ha_report.history.degraded_and_flapping import degraded_clones, flapping_services
 from ha_report.history.disabled_periods import DISABLED, REMOVED
@@ -23,6 +24,7 @@ from ha_report.history.hidden_resources import hidden_resources
 from ha_report.history.last_state import is_down_now, promoted_nowhere, resource_location
 from ha_report.history.model import POSSIBLY_ACTIVE_STATES
 from ha_report.history.periods import history_of
+from ha_report.history.recent_failures import services_in_doubt
 from ha_report.history.service_state_model import Outage, OutageKind, ServiceState
 from ha_report.history.statuses import statuses
 
@@ -39,10 +41,10 @@ def service_state(data: ClusterData, as_configured: frozenset[str] = frozenset()
     is_down = {name: is_down_now(data, name) for name in sorted(names)}
     stopped = [name for name in is_down if is_down[name]]
     running = {name for name in names if is_down[name] is False}
-    hidden = hidden_resources(data)
+    hidden, confirmed_us = hidden_resources(data), _confirmed_us(data)
     return ServiceState(
         time_us=data.window_us[1],
-        confirmed_us=_confirmed_us(data),
+        confirmed_us=confirmed_us,
         has_status=bool(statuses(data)) or any(snapshot.format != "cib" for snapshot in data.snapshots),
         members=members_of(data),
         resources=len(names),
@@ -64,6 +66,7 @@ def service_state(data: ClusterData, as_configured: frozenset[str] = frozenset()
         drbd_blocked=blocked_devices(data),
         drbd_degraded=degraded_devices(data),
         in_maintenance=_maintenance_nodes(data),
+        in_doubt=services_in_doubt(data, confirmed_us),
     )
 
 
@@ -87,8 +90,13 @@ def down_resources(data: ClusterData) -> frozenset[str]:
 
 
 def _is_status_incomplete(data: ClusterData) -> bool:
-    """Return whether the last status is truncated or partly unreadable, or all statuses are excerpts without the resources."""
+    """Return whether the last status is truncated or partly unreadable, or no status shows the resources.
+
+    An excerpt may lack them, and a node that has not joined does not know their state.
+    """
     status = last_status(data)
+    if status is None and has_unjoined_view(data):
+        return True
     if status is not None and (status.snapshot.is_cut_off or status.snapshot.unread_resources):
         return True
     return bool(data.snapshots) and all(snapshot.lacks_resources for snapshot in data.snapshots)

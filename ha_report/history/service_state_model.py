@@ -5,6 +5,7 @@ from typing import Literal, NamedTuple
 from ha_report.history.degraded_and_flapping import Degraded, Flapping
 from ha_report.history.final_status import Members
 from ha_report.history.model import PeriodCause
+from ha_report.history.recent_failures import InDoubt
 
 # "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
 # shows what ran before.
@@ -61,6 +62,7 @@ class ServiceState(NamedTuple):
     drbd_blocked: tuple[str, ...] = ()  # the DRBD resources whose Primary cannot write
     drbd_degraded: tuple[str, ...] = ()  # the others that are not healthy
     out_of_sync: tuple[str, ...] = ()  # the resources with a running replica that does not follow
+    in_doubt: tuple[InDoubt, ...] = ()  # services that run, but whose last failure is at most one check old
     failing_daemons: tuple[FailingDaemon, ...] = ()  # the summary adds them from the findings
 
     @property

@@ -291,6 +291,7 @@ class Snapshot:
     cluster: ClusterFacts = field(default_factory=ClusterFacts)
     nodes: list[NodeState] = field(default_factory=list)
     leftovers: list[NodeState] = field(default_factory=list)  # old entries of active nodes, under another id
+    unjoined_nodes: tuple[NodeState, ...] = ()  # as a node lists them that has not joined; `nodes` then has no states
     resources: list[ResourceState] = field(default_factory=list)
     attributes: dict[str, dict[str, str]] = field(default_factory=dict)  # node -> name -> value
     operations: list[OperationRecord] = field(default_factory=list)  # those that failed, or have a history entry

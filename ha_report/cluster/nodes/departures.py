@@ -210,14 +210,18 @@ def _still_running_proof(data: ClusterData, departure: Departure) -> list[TimedE
     lost = peer_losses(
         data, node, {report.writer for report in departure.reports}, time_us, min(end, departure.back_us or end)
     )
-    resets = (attempt.end_us for attempt in _successful_fencings(data, departure) if not attempt.by_hand)
-    end = min([end, *resets])  # after its boot it is its own DC, too, until it joins
-    returned = [
+    fenced = _successful_fencings(data, departure)
+    end = min([end, *(attempt.end_us for attempt in fenced if not attempt.by_hand)])
+    returned = timed_between(events_of(data, "node-returned", "late-heartbeat"), time_us, end)
+    # After its boot it is its own DC, too, until it joins.  Only its own log shows whether a confirmed node had booted.
+    unconfirmed_until = min([end, *(attempt.end_us for attempt in fenced)])
+    second_dcs = [
         event
-        for event in timed_between(events_of(data, "node-returned", "second-dc", "late-heartbeat"), time_us, end)
-        if event.node == node or (event.kind == "second-dc" and event.writer == node)
+        for event in timed_between(events_of(data, "second-dc"), time_us, end)
+        if event.writer == node or (event.node == node and event.time_us <= unconfirmed_until)
     ]
-    return distinct_events([*lost, *returned])
+    signs = sorted([*(event for event in returned if event.node == node), *second_dcs], key=lambda event: event.time_us)
+    return distinct_events([*lost, *signs])
 
 
 def _successful_fencings(data: ClusterData, departure: Departure) -> list[Fencing]:

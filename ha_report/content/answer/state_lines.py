@@ -18,6 +18,7 @@ from ha_report.facts.lasting_facts import (
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.history.final_status import Members, NodeOutage, last_status
+from ha_report.history.recent_failures import InDoubt
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import Incident
@@ -44,6 +45,7 @@ _FACT_KINDS_BY_TROUBLE = {
     "unsure": (FactKind.UNSEEN,),
 }
 
+IN_DOUBT = Phrase("In doubt")
 UNKNOWN_STATE = Phrase("Current state not known")
 NOTHING_FAILED = Phrase("nothing failed in this period")
 NO_FAILURE_LISTED = Phrase("no failure is listed, but the files have no cluster messages from this period")
@@ -190,6 +192,8 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
         yield StateLine("doubtful", UNKNOWN_STATE, _unread_resources_text(data))
     elif state.hidden:
         yield StateLine("doubtful", LABELS["down"], _hidden_text(state))
+    elif state.in_doubt:
+        yield _doubt_line(data, state.in_doubt)
     elif state.fence_devices_down:
         yield _stopped_line(data, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
@@ -205,6 +209,17 @@ def _hidden_text(state: ServiceState) -> str:
         "{count} resources that the status does not name",
         state.hidden,
     )
+
+
+def _doubt_line(data: ClusterData, services: Sequence[InDoubt]) -> StateLine:
+    """Return the line on services whose monitors could not have reported a second failure yet."""
+    last_failures = (fact for each in services for fact in facts_of_services(data, [each.name], FactKind.FAILED)[-1:])
+    text = Phrase(
+        "{names}, running again after a failed check at {time}",
+        names=list_text([service.name for service in services]),
+        time=time_formatter(data)(max(service.failed_us for service in services)),
+    )
+    return StateLine("doubtful", IN_DOUBT, text, ids_of(*last_failures))
 
 
 def _unread_resources_text(data: ClusterData) -> str | None:

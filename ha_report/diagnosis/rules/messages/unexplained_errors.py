@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source, base_name
 from ha_report.cluster.nodes.daemon_deaths import COROSYNC
+from ha_report.cluster.nodes.links_after_leave import follows_clean_leave
 from ha_report.cluster.operations.folded_failures import agent_message, failures, lines_of_agent
 from ha_report.cluster.operations.reported_failures import controller_operation_events
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING
@@ -137,12 +138,13 @@ def _unresolved_lines(data: ClusterData, error_groups: Sequence[_ErrorGroup]) ->
 
 def _with_pasted_errors(data: ClusterData, error_groups: list[_ErrorGroup]) -> list[_ErrorGroup]:
     """Prefer the pasted errors if one is clearer than the cluster's. If there are no errors, fall back to warnings."""
-    lines = [line for line in unresolved_lines(data) if line.is_sure]
+    unexpected = [line for line in unresolved_lines(data) if not (line.event and follows_clean_leave(data, line.event))]
+    lines = [line for line in unexpected if line.is_sure]
     others = [line for line in lines if not (line.event and _is_error(line.event))]
     if error_groups and not (others and others[0].clarity > max(group.first.clarity for group in error_groups)):
         return error_groups
     if not (lines or data.snapshots or cluster_has_worked(data)):
-        lines = sorted(filter(_is_warning, unresolved_lines(data)), key=lambda line: -clarity(line.message))
+        lines = sorted(filter(_is_warning, unexpected), key=lambda line: -clarity(line.message))
     return [_ErrorGroup(line._replace(message=bare_message(line.message)), 1) for line in lines]
 
 

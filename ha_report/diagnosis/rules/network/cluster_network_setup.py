@@ -13,6 +13,7 @@ from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.conflicting_memberships import separated_nodes
 from ha_report.cluster.nodes.firewall import Packet, probe_firewall
 from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
+from ha_report.cluster.nodes.own_views import has_unjoined_view
 from ha_report.diagnosis.advice import LINKS, cluster_daemons, networking
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
@@ -36,7 +37,8 @@ def cluster_network_setup(data: ClusterData) -> Iterator[Finding]:
 
     The rule applies only while a node is offline in the last status.
     """
-    if separated_nodes(data) is None and not any(node.is_offline for node in data.nodes):
+    lacks_node = has_unjoined_view(data) or any(node.is_offline for node in data.nodes)
+    if separated_nodes(data) is None and not lacks_node:
         return
     configured = {file.path for file in data.inputs if file.format == "corosync.conf"}
     files = {

@@ -10,6 +10,7 @@ from ha_report.cluster.nodes.departures import departures
 from ha_report.cluster.nodes.fence_devices import failed_devices
 from ha_report.cluster.nodes.fencing import fencings
 from ha_report.cluster.nodes.membership_changes import other_names
+from ha_report.cluster.nodes.own_views import has_unjoined_view
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
 from ha_report.diagnosis.causes.daemon_problems import daemon_problems
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, headline
@@ -63,11 +64,9 @@ def offline_node_findings(data: ClusterData) -> Iterator[Finding]:
 
 
 def _has_no_member(data: ClusterData) -> bool:
-    """Say whether the last status output shows all nodes UNCLEAN: the daemons run, but no cluster has formed."""
-    snapshots = [snapshot for snapshot in data.snapshots if snapshot.nodes and snapshot.format != "cib"]
-    if not snapshots or (len(snapshots[-1].nodes) == 1 and not status_line_of(data, "Current DC: NONE")):
-        return False  # a single node is usually an excerpt from the list
-    return all(node.is_unclean for node in snapshots[-1].nodes)
+    """Say whether the daemons run where the last status was taken, but that node has joined no cluster."""
+    is_alone_and_unclean = len(data.nodes) == 1 and data.nodes[0].is_unclean  # or it is an excerpt from the list
+    return has_unjoined_view(data) or (is_alone_and_unclean and bool(status_line_of(data, "Current DC: NONE")))
 
 
 def _pending_finding(data: ClusterData, node: NodeState) -> Finding:
@@ -98,9 +97,9 @@ def _no_cluster_finding(data: ClusterData) -> Finding:
     nodes = [node.name for node in data.nodes]
     trouble = trouble_of_state(TroubleKind.LOST_NODE, context=ids_of(*(lasting_absence(data, node) for node in nodes)))
     offer = state_cause(
-        Phrase("No cluster has formed: {nodes} are all UNCLEAN (offline), and there is no DC", nodes=listed(nodes)),
+        Phrase("The node that gave this status has not joined a cluster: it sees no DC, and no node online"),
         LIKELY,
-        Phrase("Pacemaker is running on the node that reported this status, but the node has not joined a cluster."),
+        Phrase("Pacemaker is running there. Its status does not show what the other nodes are running."),
     )
     draft = Finding(
         evidence=_offline_status_lines(data, nodes[0]),

@@ -1,0 +1,57 @@
+"""Tells the statuses that show the cluster from those that show only what one node believes.
+
+A node that has just started lists all nodes as offline and all resources as stopped, whatever the others do.  One that is
+cut off has no quorum, while the others may have it.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import Snapshot
+from ha_report.cluster.time_order import follows_within
+from ha_report.cluster.time_tolerances import ONE_GATHERING
+
+
+def has_not_joined(snapshot: Snapshot) -> bool:
+    """Say whether a status is from a node that is no member yet: it has no DC, and lists even itself as absent."""
+    is_whole_list = len(snapshot.nodes) > 1 and not snapshot.is_cut_off and all(node.state for node in snapshot.nodes)
+    has_member = any(node.is_active or "(online)" in node.lowercase_state for node in snapshot.nodes)
+    knows_activity = any(resource.runs for resource in snapshot.resources)
+    return is_whole_list and snapshot.cluster.dc is None and not (has_member or knows_activity)
+
+
+def without_states(snapshot: Snapshot) -> Snapshot:
+    """Return the status of a node that has not joined as a mere list of the nodes and resources."""
+    return replace(
+        snapshot,
+        nodes=[node._replace(state=None) for node in snapshot.nodes],
+        resources=[resource._replace(role=None) for resource in snapshot.resources],
+        unjoined_nodes=tuple(snapshot.nodes),
+    )
+
+
+def views_of_cluster(snapshots: Sequence[Snapshot]) -> list[Snapshot]:
+    """Return the snapshots without the own views of nodes, if the last gathering has a status from a partition with quorum."""
+    timed = [snapshot for snapshot in snapshots if snapshot.time_us and not snapshot.input_name]
+    last = [snapshot for snapshot in timed if follows_within(snapshot, timed[-1], ONE_GATHERING)]
+    quorate = next((each for each in reversed(last) if each.cluster.quorum and each.cluster.dc), None)
+    if quorate is None:
+        return list(snapshots)
+    return [snapshot for snapshot in snapshots if not _is_outside(snapshot, quorate)]
+
+
+def has_unjoined_view(data: ClusterData) -> bool:
+    """Say whether the last status is from a node that has not joined, and none shows a cluster elsewhere."""
+    views = [snapshot for snapshot in views_of_cluster(data.snapshots) if snapshot.nodes]
+    outputs = [snapshot for snapshot in views if snapshot.format != "cib"] or views
+    return bool(outputs) and bool(outputs[-1].unjoined_nodes)
+
+
+def _is_outside(snapshot: Snapshot, quorate: Snapshot) -> bool:
+    """Say whether a status is from another node, which has not joined or is in a partition without quorum."""
+    if snapshot.file.rpartition("/")[0] == quorate.file.rpartition("/")[0] and snapshot.unjoined_nodes:
+        return snapshot.time_us is None or snapshot.time_us <= (quorate.time_us or 0)  # else its node has restarted
+    members = {node.name for node in snapshot.nodes if node.is_active}
+    is_apart = bool(members) and members.isdisjoint(node.name for node in quorate.nodes if node.is_active)
+    return bool(snapshot.unjoined_nodes) or (is_apart and snapshot.cluster.quorum is False)

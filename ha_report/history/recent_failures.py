@@ -1,0 +1,51 @@
+"""Services that run again, but failed so recently that no check could have reported a second failure yet."""
+
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
+from ha_report.cluster.event_lookups import failed_by_resource
+from ha_report.cluster.model.core import FailedOperation
+from ha_report.cluster.operations.monitor_durations import monitor_delay_us, monitor_interval_us
+from ha_report.history.last_state import promoted_nodes, resource_location
+from ha_report.times import microseconds
+
+
+class InDoubt(NamedTuple):
+    """A service whose last failure is at most one check old."""
+
+    name: str
+    node: str  # where it failed
+    failed_us: int
+
+
+def services_in_doubt(data: ClusterData, now_us: int | None) -> tuple[InDoubt, ...]:
+    """Return the running services that may have failed again unnoticed; none if the time of the status is unknown.
+
+    A service that hangs again right after its restart looks healthy for the interval and the timeout of its monitor.
+    """
+    if now_us is None:
+        return ()
+    latest = {
+        name: failure
+        for name, failures in sorted(failed_by_resource(data).items())
+        if is_user_service(data, name) and resource_location(data, name).runs
+        for failure in _timed_monitors(data, name, failures)[-1:]
+    }
+    return tuple(
+        InDoubt(name, node, failed_us)
+        for name, (failed_us, node, interval_us) in latest.items()
+        if now_us - failed_us <= interval_us + monitor_delay_us(data, name, node, None, failed_us)
+    )
+
+
+def _timed_monitors(data: ClusterData, name: str, failures: list[FailedOperation]) -> list[tuple[int, str, int]]:
+    """Return time, node and interval of the failed monitors that concern clients, in order."""
+    is_clone = name in multi_node_resources(data)
+    monitors = (
+        (microseconds(failure.time), failure.node, monitor_interval_us(data, name, failure))
+        for failure in failures
+        if failure.operation == "monitor" and failure.time and failure.node
+        if not is_clone or failure.node in promoted_nodes(data, name)
+    )
+    return sorted((time_us, node, interval_us) for time_us, node, interval_us in monitors if interval_us)
