@@ -1,12 +1,16 @@
 """A history: several incidents, each repaired before the next, as a bundle from the morning after holds them."""
 
+import json
+
 from tests.lab.truth import node_events as nodes
 from tests.lab.truth import resource_events as resources
-from tests.lab.truth.lab import LabBroke, Result
+from tests.lab.truth.lab import LabBroke, Result, read
+from tests.lab.truth.questions import Occasion
 from tests.lab.truth.stage import Stage
 
 HEALTH_S = 45  # between two incidents: the 30 s that set them apart, and the time that it takes to notice the next
 RECOVERY_S = 90
+HANG_S = 18  # well within the timeout of a start or a stop
 
 
 def begin(stage: Stage, trouble: str, node: str, service: str = "") -> None:
@@ -21,9 +25,34 @@ def kill(stage: Stage, service: str, node: str) -> None:
 
 
 def crash(stage: Stage) -> None:
-    service = stage.dice.choice(["vip", "db"])  # the other incidents take the other services
-    kill(stage, service, stage.host("db:promoted" if service == "db" and stage.plan.promotable else service))
+    services = ["vip", "db"]  # the other incidents take the other services
+    staying = [service for service in services if stage.plan.policies[service].migration_threshold != 1]
+    service = stage.dice.choice(staying or services)
+    thing = "db:promoted" if service == "db" and stage.plan.promotable else service
+    node = stage.host(thing)
+    begin(stage, "failed", node, service)
+    resources.kill(stage, service, node)
+    stage.until(lambda: node not in stage.recorder.having(service), 2)
+    stage.until(lambda: is_whole(stage), RECOVERY_S)
+    stage.pause(1, 3)
+    stage.ask(Occasion.RESTARTED)
+    stage.asker.wait()
+    stage.settle(quiet_s=3)
     resources.clean_up(stage, service)
+
+
+def slow_recovery(stage: Stage) -> None:
+    """A service crashes, and its stop or its start then hangs for a while."""
+    host = stage.host("batch")
+    with resources.hanging(stage, "batch", stage.dice.choice(["stop", "start"])):
+        begin(stage, "failed", host, "batch")
+        resources.kill(stage, "batch", host)
+        stage.pause(8, 10)
+        stage.ask(Occasion.HANGING)
+        stage.asker.wait(HANG_S)
+    stage.asker.wait()
+    stage.settle(quiet_s=3)
+    resources.clean_up(stage, "batch")
 
 
 def leftover_ban(stage: Stage) -> None:
@@ -57,16 +86,18 @@ def broken_everywhere(stage: Stage) -> None:
 
 def frozen(stage: Stage) -> None:
     node = stage.busy_node()
+    boot = stage.recorder.latest[node].get("power")
     begin(stage, "absent", node)
     nodes.freeze(stage, node)
+    ask_until_next_boot(stage, node, boot)
 
 
 def power_lost(stage: Stage) -> None:
     node = stage.busy_node()
+    boot = stage.recorder.latest[node].get("power")
     begin(stage, "absent", node)
     nodes.power_off(stage, node)
-    stage.settle(quiet_s=3)
-    nodes.power_on(stage, node)
+    ask_until_next_boot(stage, node, boot)
 
 
 def failed_stop(stage: Stage) -> None:
@@ -111,13 +142,13 @@ def early_boot(stage: Stage) -> None:
     with nodes.fence_answer_withheld(stage):
         begin(stage, "absent", node)
         stage.dice.choice([nodes.freeze, nodes.power_off])(stage, node)
-        wait_for_next_boot(stage, node, boot)
+        ask_until_next_boot(stage, node, boot)
         stage.pause(6, 8)
     restart_if_it_quits(stage, node)
 
 
 def restart_if_it_quits(stage: Stage, node: str) -> None:
-    if stage.until(lambda: node not in stage.recorder.having("pacemaker"), nodes.LOSS_S):
+    if stage.until(lambda: node not in stage.recorder.having("pacemaker"), 2 * nodes.LOSS_S):
         stage.pause(5, 10)
         nodes.start_cluster(stage, node)
 
@@ -131,20 +162,62 @@ def wait_for_next_boot(stage: Stage, node: str, boot: str | None) -> None:
         raise LabBroke(f"{node} did not come back from its fencing")
 
 
+def ask_until_next_boot(stage: Stage, node: str, boot: str | None) -> None:
+    """Ask when the others have missed a node, and again when Pacemaker has started on it."""
+    views = stage.log.with_name("recording") / "views.jsonl"
+    seen = read(views).count("\n")
+
+    def is_missed() -> bool:
+        later = (json.loads(line) for line in read(views).splitlines(keepends=True)[seen:] if line.endswith("\n"))
+        memberships = (line["corosync"] for line in later if line["node"] != node and line.get("corosync"))
+        return any(len(view["members"]) < len(stage.plan.nodes) for view in memberships)
+
+    stage.until(is_missed, 2 * nodes.LOSS_S)
+    stage.ask(Occasion.FENCING, stage.member(but=node))
+    wait_for_next_boot(stage, node, boot)
+    stage.ask(Occasion.BOOTING, stage.dice.choice([node, stage.member(but=node)]))
+
+
 def is_whole(stage: Stage) -> bool:
     having = stage.recorder.having
     return len(having("pacemaker", "db")) == len(stage.plan.nodes) and all(map(having, stage.plan.services))
 
 
 def tell(stage: Stage) -> None:
-    """Let four or five incidents happen."""
-    kinds = [crash, crash, leftover_ban, broken_everywhere, frozen, power_lost]
-    kinds += [failed_stop, second_failure, early_boot]
-    for number, incident in enumerate(stage.dice.sample(kinds, stage.dice.choice([4, 4, 4, 5]))):
+    """Let four or five incidents happen, with at least one of each kind in which `status` is asked."""
+    stage.asker.prepare()
+    losses = stage.dice.sample([frozen, power_lost, early_boot], 3)
+    others = [crash, leftover_ban, broken_everywhere, failed_stop, second_failure, *losses[1:]]
+    kinds = [crash, slow_recovery, losses[0], *stage.dice.sample(others, stage.dice.choice([1, 1, 2]))]
+    for number, incident in enumerate(stage.dice.sample(kinds, len(kinds))):
         if number:
             stage.settle(quiet_s=HEALTH_S, limit_s=3 * HEALTH_S)
         incident(stage)
+        stage.asker.wait()
         stage.settle(quiet_s=3)
         if not stage.until(lambda: is_whole(stage), RECOVERY_S):
             raise LabBroke(f"the cluster did not recover from '{incident.__name__}'")
     stage.settle()
+
+
+def planned_work(stage: Stage) -> None:
+    """Ask during maintenance mode, and during a clean reboot: nothing is wrong then, on a cluster with a past."""
+    resources.maintenance(stage)
+    stage.pause(2, 4)
+    stage.ask(Occasion.MAINTENANCE)
+    stage.asker.wait()
+    stage.undo.pop("maintenance")()
+    stage.settle(quiet_s=3)
+    node = stage.member()
+    boot, addresses = stage.recorder.latest[node].get("power"), stage.lab.on(node, "hostname -I").output
+    nodes.reboot(stage, node)
+    stage.until(lambda: node not in stage.recorder.having("corosync"), RECOVERY_S)
+    shun = f"for address in {addresses.strip()}; do ip route add blackhole $address; done"
+    for other in stage.plan.nodes:  # a lab node would join within seconds
+        if other != node:
+            stage.on(other, f"shun {node} {other}", shun)
+    wait_for_next_boot(stage, node, boot)
+    stage.ask(Occasion.REBOOTING, stage.member(but=node))
+    stage.pause(2, 14)  # until its dc-deadtime it has no DC; then it elects itself
+    stage.ask(Occasion.ALONE, node)
+    stage.asker.wait()

@@ -72,6 +72,7 @@ def judge_incidents(told: Sequence[Incident], recording: Recording) -> Iterator[
         return
     yield Verdict(Grade.TRUE, said)
     world = World(recording)
-    for incident, action, period in zip(told, real, map(Moment, begins, [*begins[1:], math.inf]), strict=True):
+    periods = map(Moment, begins, [*begins[1:], recording.collected.latest])  # planned work may follow the collection
+    for incident, action, period in zip(told, real, periods, strict=True):
         yield first_trouble(incident, action, world)
         yield from downtimes(incident, period, world)

@@ -79,9 +79,12 @@ def play(lab: Lab, run: Path) -> None:
         collect(stage, run / "in")
         for name, code in LAST_WORDS.items():
             (recording / name).write_text(lab.on(stage.member(), code).output)
+        if lab.plan.story == HISTORY:
+            histories.planned_work(stage)
         for name in ("fence.log", "agent.log"):
             (recording / name).write_text(read(lab.shared / name))
     finally:
+        stage.asker.close()
         recorder.finished.set()
         recorder.join()
 

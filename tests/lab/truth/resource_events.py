@@ -1,5 +1,8 @@
 """Ordinary events of resources: they fail, and an administrator moves, stops or cleans them up."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+
 from tests.lab.truth.configuration import MONITOR_S
 from tests.lab.truth.plan import ADDRESS
 from tests.lab.truth.stage import Stage
@@ -41,6 +44,17 @@ def damage(stage: Stage, service: str, node: str, action: str) -> None:
 
     stage.undo[f"repair {service} {node} {action}"] = repair
     stage.busy_for(MONITOR_S + 1)
+
+
+@contextmanager
+def hanging(stage: Stage, service: str, action: str) -> Iterator[None]:
+    """Make an action of a service wait on all nodes until the block ends, which must be before its timeout."""
+    flag = f"/var/lib/worker/{service}.{action}.hangs"
+    for node in stage.plan.nodes:
+        stage.on(node, f"hang {service} {node} {action}", f"touch {flag}")
+    yield
+    for node in stage.plan.nodes:
+        stage.on(node, f"release {service} {node} {action}", f"rm {flag}")
 
 
 def fault(stage: Stage) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from tests.lab.truth.lab import Lab, Result
+from tests.lab.truth.questions import Asker, Occasion
 from tests.lab.truth.recorder import PERIOD_S, Recorder
 
 REACTION_S = 3  # of the cluster to a command
@@ -17,6 +18,7 @@ class Stage:
         self.dice = random.Random(f"events {lab.plan.seed}")
         self.undo: dict[str, Callable[[], object]] = {}  # what events have left to undo; later steps draw from it
         self.busy_until = 0.0
+        self.asker = Asker(log.parent, lab.directory / "ssh_config")
         self.left_out: list[str] = []  # of the collection
 
     def do(self, words: str, action: Callable[[], Result]) -> Result:
@@ -36,6 +38,11 @@ class Stage:
 
     def outside(self, words: str, *arguments: str) -> Result:
         return self.do(words, lambda: self.lab.run(*arguments))
+
+    def ask(self, occasion: Occasion, node: str = "") -> None:
+        node = node or self.member()
+        self.do(f"status {occasion.value} {node}", lambda: Result(0))
+        self.asker.ask(occasion, node)
 
     def member(self, but: str = "") -> str:
         """Pick a node that can be reached and, if possible, runs the cluster."""

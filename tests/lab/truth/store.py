@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from tests.lab.truth.forms import BUNDLE, MANIFEST, Files, files_of
+from tests.lab.truth.questions import questions_of
 
 STORED = Path(__file__).resolve().parents[2] / "data/recorded"
 KEPT = set(
@@ -81,10 +82,12 @@ def write_archive(files: Files, created: dict[str, float], path: Path) -> None:
 
 
 def store(run: Path, folder: Path = STORED) -> Path:
-    """Copy a run into `folder`, with only those files of its bundle from which facts are made."""
+    """Copy a run into `folder`, with only those files of its bundles from which facts are made."""
     target = folder / run.name
-    files, created = files_of(run)
     shutil.rmtree(target, ignore_errors=True)
     shutil.copytree(run, target, ignore=shutil.ignore_patterns(BUNDLE.name, "cib.xml"))
-    write_archive(trimmed(files, created), created, target / BUNDLE)
+    for place in (run, *questions_of(run)):
+        if (place / BUNDLE).exists():
+            files, created = files_of(place)
+            write_archive(trimmed(files, created), created, target / place.relative_to(run) / BUNDLE)
     return target

@@ -19,6 +19,7 @@ BOOT_S = 10.0  # from the power to the first line of a boot, on a busy machine
 MONITOR_S = 7.0  # the interval of the monitors, and their run
 OPERATION_S = 3.0  # Pacemaker asks systemd for the result of a start or stop every two seconds
 REMOTE_LOSS_S = 15.0  # the interval and the timeout of the connection's monitor
+STATUS_LAG_S = 8.0  # from a start or a join to its record in the CIB, on a busy machine
 
 
 def loss_s(token_s: float) -> float:

@@ -1,5 +1,6 @@
 """Has this checkout's ha-report read a run, in this process, and judges its facts and accounts."""
 
+import json
 import tempfile
 from collections.abc import Iterator
 from datetime import timezone
@@ -19,7 +20,10 @@ from tests.lab.truth.forms import LOGS, Form, unpack
 from tests.lab.truth.judge import Verdict, judge
 from tests.lab.truth.of_accounts import Account, AccountJudge, Coverage, Link
 from tests.lab.truth.of_incidents import judge_incidents
+from tests.lab.truth.of_status import judge_status
+from tests.lab.truth.questions import notes_of, questions_of
 from tests.lab.truth.recording import Recording
+from tests.lab.truth.replay import AS_JSON, replay
 from tests.lab.truth.steps import steps_of
 from tests.lab.truth.world import World
 
@@ -64,9 +68,18 @@ def verdicts_on_accounts(run: Path) -> Iterator[tuple[str, Verdict]]:
             yield from ((name, verdict) for verdict in account_judge.verdicts(accounts_in(folder)))
 
 
+def verdicts_on_status(run: Path) -> Iterator[tuple[str, Verdict]]:
+    """Judge what `status` answers to each question of a history, which is named."""
+    world = World(Recording(run))
+    for question in questions_of(run):
+        answer = json.loads(replay(question, *AS_JSON).stdout)
+        yield from ((f"status {question.name}", verdict) for verdict in judge_status(answer, notes_of(question), world))
+
+
 def all_verdicts(run: Path, forms: list[Form]) -> Iterator[tuple[str, Verdict]]:
-    """Yield each verdict with the name of its form.  The accounts are judged along with the whole bundle."""
+    """Yield each verdict with the name of its form.  The accounts and `status` are judged along with the whole bundle."""
     for form in forms:
         yield from ((form.value, verdict) for verdict in verdicts_on(run, form))
     if Form.WHOLE in forms:
         yield from ((f"account, {name}", verdict) for name, verdict in verdicts_on_accounts(run))
+        yield from verdicts_on_status(run)
