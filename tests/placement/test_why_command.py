@@ -151,3 +151,15 @@ def test_it_says_so_if_nothing_is_down(bundle):
     assert why(bundle, "--at", "2026-11-23 13:30").output == "These files show no resource that is down.\n"
     assert why(bundle, "--at", "2026-11-23 12:00").output.startswith("app is not running yet.")
     assert "no resource that is down" in why(bundle, "--at", "2026-11-23 12:30").output
+
+
+def test_an_incident_is_explained_by_what_kept_its_service_down():
+    output = why(ROOT / "ha_report/demo/morning", "shop", "--incident", "2").output
+    assert "cli-ban-g_shop-on-node02" in output
+    assert "about to start" not in output
+
+
+def test_a_start_that_was_blocked_is_no_move():
+    output = why(ROOT / "ha_report/demo/morning", "shop", "--moves").output
+    assert "started on node02" in output
+    assert "started on node01" not in output
