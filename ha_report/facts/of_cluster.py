@@ -1,6 +1,6 @@
 """Facts on the cluster as a whole: links that were down, splits, quorum and tickets."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.changes.tickets_and_dates import ticket_changes
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -31,6 +31,8 @@ from ha_report.history.mode_switches import (
     switch_in_status,
     switched_on_periods,
 )
+from ha_report.history.model import Membership
+from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import (
     Bounds,
     at,
@@ -162,11 +164,19 @@ def split_facts(data: ClusterData) -> dict[Partition | None, Fact]:
     }
     sides, status = members_of(data).sides, last_status(data)
     if sides and not any(fact.lasts for fact in by_partition.values()):
-        begin = Bounds(None, status.time_us if status else None)
+        shown_us = status.time_us if status else None
+        begin = within(shown_us and _last_lone_start_us(data, sides), shown_us)
         by_partition[None] = Fact(
             FactKind.SPLIT, begin, None, sides=sides, sources=distinct_sources(status and status.source)
         )
     return with_ids_by_key(by_partition)
+
+
+def _last_lone_start_us(data: ClusterData, sides: Sequence[Sequence[str]]) -> int | None:
+    """Return when a node that is a side of its own last started, if it has not joined since: the split is no older."""
+    nodes = history_of(data).nodes
+    last_periods = (period for side in sides if len(side) == 1 for period in nodes.get(side[0], ())[-1:])
+    return last_of(*(period.begin_us for period in last_periods if period.state is Membership.STARTING))
 
 
 def splits(data: ClusterData) -> list[Fact]:

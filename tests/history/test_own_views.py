@@ -73,9 +73,7 @@ def test_a_node_has_rejoined_when_the_others_see_it_or_it_has_quorum(read, later
 
 
 def test_a_second_dc_after_a_confirmed_fencing_does_not_prove_that_the_node_kept_running(read):
-    confirmed = line(
-        60, "red", "pacemaker-fenced", "notice: Operation 'off' targeting blue by a human for stonith_admin.7@red: OK (complete)"
-    )
+    confirmed = controller(60, "red", "Peer blue was terminated (off) by a human on behalf of stonith_admin.7@red: OK")
     second_dc = line(201, "red", "pacemaker-controld", "warning: Another DC detected: blue (op=noop)")
 
     def onset(*between):

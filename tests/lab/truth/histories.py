@@ -1,6 +1,7 @@
 """A history: several incidents, each repaired before the next, as a bundle from the morning after holds them."""
 
 import json
+from collections.abc import Callable
 
 from tests.lab.truth import node_events as nodes
 from tests.lab.truth import resource_events as resources
@@ -10,7 +11,7 @@ from tests.lab.truth.stage import Stage
 
 HEALTH_S = 45  # between two incidents: the 30 s that set them apart, and the time that it takes to notice the next
 RECOVERY_S = 90
-HANG_S = 18  # well within the timeout of a start or a stop
+HANG_S = 18  # well within the timeout of a start, a stop or a fencing
 
 
 def begin(stage: Stage, trouble: str, node: str, service: str = "") -> None:
@@ -85,19 +86,22 @@ def broken_everywhere(stage: Stage) -> None:
 
 
 def frozen(stage: Stage) -> None:
-    node = stage.busy_node()
-    boot = stage.recorder.latest[node].get("power")
-    begin(stage, "absent", node)
-    nodes.freeze(stage, node)
-    ask_until_next_boot(stage, node, boot)
+    slowly_fenced(stage, nodes.freeze)
 
 
 def power_lost(stage: Stage) -> None:
+    slowly_fenced(stage, nodes.power_off)
+
+
+def slowly_fenced(stage: Stage, take_away: Callable[[Stage, str], None]) -> None:
     node = stage.busy_node()
     boot = stage.recorder.latest[node].get("power")
-    begin(stage, "absent", node)
-    nodes.power_off(stage, node)
-    ask_until_next_boot(stage, node, boot)
+    with nodes.fencing_put_off(stage):
+        begin(stage, "absent", node)
+        take_away(stage, node)
+        ask_when_missed(stage, node)
+        stage.asker.wait(HANG_S)
+    ask_after_boot(stage, node, boot)
 
 
 def failed_stop(stage: Stage) -> None:
@@ -142,7 +146,8 @@ def early_boot(stage: Stage) -> None:
     with nodes.fence_answer_withheld(stage):
         begin(stage, "absent", node)
         stage.dice.choice([nodes.freeze, nodes.power_off])(stage, node)
-        ask_until_next_boot(stage, node, boot)
+        ask_when_missed(stage, node)
+        ask_after_boot(stage, node, boot)
         stage.pause(6, 8)
     restart_if_it_quits(stage, node)
 
@@ -162,8 +167,7 @@ def wait_for_next_boot(stage: Stage, node: str, boot: str | None) -> None:
         raise LabBroke(f"{node} did not come back from its fencing")
 
 
-def ask_until_next_boot(stage: Stage, node: str, boot: str | None) -> None:
-    """Ask when the others have missed a node, and again when Pacemaker has started on it."""
+def ask_when_missed(stage: Stage, node: str) -> None:
     views = stage.log.with_name("recording") / "views.jsonl"
     seen = read(views).count("\n")
 
@@ -174,6 +178,9 @@ def ask_until_next_boot(stage: Stage, node: str, boot: str | None) -> None:
 
     stage.until(is_missed, 2 * nodes.LOSS_S)
     stage.ask(Occasion.FENCING, stage.member(but=node))
+
+
+def ask_after_boot(stage: Stage, node: str, boot: str | None) -> None:
     wait_for_next_boot(stage, node, boot)
     stage.ask(Occasion.BOOTING, stage.dice.choice([node, stage.member(but=node)]))
 

@@ -115,6 +115,15 @@ def fence_answer_withheld(stage: Stage) -> Iterator[None]:
     flag.unlink()
 
 
+@contextmanager
+def fencing_put_off(stage: Stage) -> Iterator[None]:
+    """Let the fence agent wait until the block ends before it reboots a node."""
+    flag = stage.lab.shared / "slow"
+    flag.touch()
+    yield
+    flag.unlink()
+
+
 def confirm(stage: Stage, node: str) -> None:
     stage.on(stage.member(but=node), f"confirm {node}", f"stonith_admin --confirm {node}")
     stage.busy_for(8)
