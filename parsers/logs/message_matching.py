@@ -100,9 +100,10 @@ class MessageMatcher:
 
     def _first_match(self, text: str, anchors: tuple[int, ...]) -> MatchedMessage | None:
         # The space lets anchors that begin with one match at the start, too.  rsyslog writes a tab as #011.
-        padded_text = f" {text[:MAX_MESSAGE_LENGTH]}".replace("#011", "\t")
+        as_logged = f" {text[:MAX_MESSAGE_LENGTH]}"
+        with_tabs = as_logged.replace("#011", "\t")
         for row in self._patterns_by_anchors.get(anchors) or self._combine_patterns(anchors):
-            groups = row.match(padded_text)
+            groups = row.match(as_logged if "#011" in row.anchor else with_tabs)
             if groups is not None and has_plausible_numbers(groups):
                 return matched_message(row.kind, groups, text)
         return None

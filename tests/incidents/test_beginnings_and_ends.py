@@ -180,3 +180,9 @@ def test_planned_work_without_an_outage_shares_one_line(tmp_path):
     assert text.count("red left the cluster cleanly") == 6
     assert "Also: 2026-11-23" in text
     assert "1 earlier (see --format json)" in text
+
+
+def test_a_plan_with_escaped_tabs_shows_what_ran_on_a_lost_node(tmp_path):
+    move = line(601, "pengine[8]:  notice: Move    shop#011(Started red -> blue)", "blue")
+    [incident], _ = diagnosed(tmp_path, {"messages": sorted([idle(0), *lost(600, "red"), move, result(606, "start")])})
+    assert list(incident.downtimes) == ["shop"]

@@ -49,7 +49,7 @@ def matches_of(text):
     """Yield each row that matches a message, with its fields."""
     searched = f" {text}".replace("#011", "\t")
     for row in ROWS:
-        fields = row.match(searched)
+        fields = row.match(f" {text}" if "#011" in row.anchor else searched)
         if fields is not None and has_plausible_numbers(fields):
             yield row, fields
 
