@@ -65,8 +65,8 @@ def choose_subject(
         candidates.notices(),
     )
     subject, errors = next(subjects, Subject()), list(candidates.errors_outside_incidents())
-    if not subject.findings and errors:  # no rule explains the incident, and such an error may be its cause
-        subject = errors[0]
+    if subject.incident and not subject.findings:
+        subject = next(candidates.possible_causes_of(subject.incident), subject)
     others = {id(each): each for each in (*urgent, *errors)}
     return Choice(subject, [each for each in others.values() if each is not subject], candidates.findings)
 
@@ -117,7 +117,7 @@ class _Candidates:
     def past_interruptions(self) -> Iterator[Subject]:
         """The incidents that interrupted a service or lost a node."""
         subjects = (self._incidents[each.number] for each in self._past_incidents() if _was_disruptive(each))
-        return (each for each in subjects if not _is_unexplained_trouble(each))
+        return (each for each in subjects if not _may_be_harmless(each))
 
     def other_present_troubles(self) -> Iterator[Subject]:
         """Such as a broken fence device, or maintenance mode."""
@@ -146,6 +146,13 @@ class _Candidates:
     def errors_outside_incidents(self) -> Iterator[Subject]:
         """The errors that are not over, and that no incident explains."""
         return self._of(each for each in self._present() if each.severity == "error" and id(each) in self._outside)
+
+    def possible_causes_of(self, unexplained: Incident) -> Iterator[Subject]:
+        """The errors outside all incidents.  For a mere state, such as a stopped resource, a lesser finding will do."""
+        yield from self.errors_outside_incidents()
+        if all(fact.how == Onset.UNKNOWN.value for fact in unexplained.troubles):
+            lesser = chain(self.other_present_troubles(), self.notices())
+            yield from (subject for subject in lesser if subject.incident is None)
 
     def _present(self) -> Iterator[Finding]:
         return (finding for finding in self.findings if finding.claim.over_us is None)
@@ -189,9 +196,10 @@ def _is_loss(trouble: Fact) -> bool:
     return trouble.kind in _LOSSES and trouble.how != Onset.UNKNOWN.value
 
 
-def _is_unexplained_trouble(subject: Subject) -> bool:
-    """Say whether no rule found fault with an incident's troubles, so that they may be harmless."""
-    return not subject.findings and subject.incident is not None and bool(subject.incident.troubles)
+def _may_be_harmless(subject: Subject) -> bool:
+    """Say whether no operation failed, and no rule found fault with the troubles of an incident."""
+    troubles = subject.incident.troubles if subject.incident else ()
+    return bool(troubles) and not subject.findings and all(fact.kind is not FactKind.FAILED for fact in troubles)
 
 
 def _has_lost_node(data: ClusterData, incident: Incident) -> bool:

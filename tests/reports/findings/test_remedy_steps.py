@@ -143,11 +143,11 @@ def test_one_switch_chooses_between_crm_and_pcs():
     [
         (
             "restore fix restore verify",
-            {"To restore the service": 1, "To fix the cause": 1, "Then, to restore the service": 1, "Verify": 1},
+            {"To restore the service": 1, "To fix the cause": 1, "Further steps": 1, "Verify": 1},
         ),
         (
             "fix restore fix restore fix verify",
-            {"To fix the cause": 1, "Then, to restore the service": 1, "Further steps": 3, "Verify": 1},
+            {"To fix the cause": 1, "To restore the service": 1, "Further steps": 3, "Verify": 1},
         ),
     ],
 )

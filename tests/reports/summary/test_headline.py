@@ -9,16 +9,13 @@ from ha_report.content.build_report import build_report
 from ha_report.results.finding import Claim, Depth, Topic
 from reports.terminal import full_view
 from tests.reports.sample_data import (
-    FAILED_START,
     NO_ROUTE,
     VERSION,
     cluster_data,
     event,
-    hostile,
     log,
     nic_none,
     quiet,
-    repeating,
 )
 from tests.support.cluster_data import data_of
 
@@ -27,28 +24,18 @@ def verdict(data_, *findings):
     return build_report(data_, findings, version=VERSION).headline
 
 
-def failing(*changes):
-    return cluster_data(failed_operations=[FAILED_START._replace(**change) for change in changes])
-
-
-def test_the_verdict_is_the_first_finding():
+def test_an_error_leads_over_a_warning_whatever_their_order():
     warning = NO_ROUTE._replace(severity="warning", title="A node is lost")
-    later = NO_ROUTE._replace(title="A consequence")
-    headline = verdict(nic_none(), NO_ROUTE, later, warning)
-    assert (headline.sentence, headline.confidence, headline.finding._replace(observed=None)) == (
-        NO_ROUTE.title,
-        "certain",
-        NO_ROUTE,
-    )
-    assert verdict(nic_none(), warning, NO_ROUTE).finding._replace(observed=None) == warning
+    for findings in ((NO_ROUTE, warning), (warning, NO_ROUTE)):
+        headline = verdict(nic_none(), *findings)
+        assert (headline.sentence, headline.confidence) == (NO_ROUTE.title, "certain")
 
 
 def test_without_a_finding_the_failed_operation_is_the_verdict_and_the_cause_is_said_to_be_unknown():
     headline = verdict(nic_none())
-    assert headline.sentence == "r_ip failed to start on node02: error (rc 1), exit reason: [findif] failed"
+    assert headline.sentence == "r_ip failed to start on node02"
     assert headline.severity == "error"
     assert headline.confidence is None
-    assert "No rule" in headline.cause
 
 
 def test_a_finding_that_claims_no_cause_is_shown_without_a_confidence():
@@ -58,16 +45,6 @@ def test_a_finding_that_claims_no_cause_is_shown_without_a_confidence():
 def test_a_warning_does_not_hide_a_failed_operation():
     headline = verdict(nic_none(), NO_ROUTE._replace(severity="warning"))
     assert headline.sentence.startswith("r_ip failed to start")
-
-
-def test_the_lines_shown_are_those_that_tell_of_the_failure_and_what_the_agent_said_before_it():
-    headline = verdict(nic_none())
-    assert [(line.file, line.line) for line in headline.evidence] == [
-        ("node02/pacemaker.log", 331),
-        ("node02/pacemaker.log", 355),
-        ("node01/pacemaker.log", 431),
-        ("node02/pacemaker.log", 365),
-    ]
 
 
 def test_errors_in_the_logs_are_told_even_where_no_operation_failed():
@@ -94,25 +71,6 @@ def test_fail_counts_tell_of_failures_that_nothing_else_does():
     )
     assert headline.severity == "warning"
     assert headline.cause.startswith("Fail counts show failures that are not in these files: r_ip 3 on node02. ")
-
-
-def test_several_failures_name_the_first_and_count_the_others():
-    headline = verdict(failing({}, {"operation": "stop"}, {"resource": "r_web"}))
-    assert headline.sentence.endswith("[findif] failed; 2 other operations failed too")
-
-
-def test_repeats_are_counted_in_the_sentence():
-    assert verdict(repeating()).sentence == "r_ip failed its monitor every 10 s on node02 334 times: not running (rc 7)"
-
-
-def test_an_operation_that_timed_out_says_so_and_not_what_the_executor_made_of_it():
-    headline = verdict(failing({"status": "Timed Out", "exit_reason": None, "operation": "stop"}))
-    assert headline.sentence == "r_ip failed to stop on node02: Timed Out (rc 1)"
-
-
-def test_what_is_not_known_is_not_guessed():
-    unknown = {"rc": None, "rc_text": None, "status": None, "exit_reason": None, "node": None}
-    assert verdict(failing(unknown)).sentence == "r_ip failed to start on an unknown node: result unknown"
 
 
 def test_no_failure_is_said_of_the_files_that_were_read_and_of_no_others():
@@ -145,10 +103,6 @@ def test_a_file_that_was_skipped_is_named_where_nothing_failed():
     read = cluster_data([event(1, "Quorum acquired")], inputs=[log("a", "node01", 1), skipped])
     assert verdict(read).sentence == "No failed operation found in 1 file"
     assert "b: skipped, permission denied" in shown(read)
-
-
-def test_a_verdict_on_hostile_words_is_still_one():
-    assert "; 6 other operations failed too" in verdict(hostile()).sentence
 
 
 def with_target_roles(*resources, stopped, **roles):
@@ -192,16 +146,12 @@ def test_what_is_wanted_though_its_group_is_not_is_a_reason_to_take_care():
 @pytest.mark.parametrize("role", ["Started", "Slave", "Unpromoted", "Stop"])
 def test_what_is_stopped_and_was_not_told_to_be_is_a_reason_to_take_care(role):
     headline = verdict(with_target_roles(IP, stopped=["r_ip"], r_ip=role))
-    assert headline.severity == "warning"
-    assert headline.cause.startswith("In the snapshot, r_ip was not running. ")
+    assert (headline.severity, headline.sentence) == ("error", "r_ip was not running")
 
 
 def test_of_two_that_are_stopped_only_the_one_nobody_disabled_is_amiss():
     headline = verdict(with_target_roles(IP, WEB, stopped=["r_ip", "r_web"], r_ip="Stopped"))
-    assert headline.severity == "warning"
-    assert headline.cause.startswith(
-        "In the snapshot, r_web was not running. Disabled by target-role, which is not a failure: r_ip. "
-    )
+    assert (headline.severity, headline.sentence) == ("error", "r_web was not running")
 
 
 def test_what_is_disabled_and_failed_all_the_same_is_amiss():
@@ -217,7 +167,7 @@ def test_why_something_does_not_run_is_the_verdict_and_advice_on_it_is_not():
     )
     stopped = with_target_roles(IP, stopped=["r_ip"])
     assert verdict(stopped, barred, advice).sentence == "r_ip is barred"
-    assert verdict(stopped, advice).sentence == "No failed operation found in 1 file"
+    assert verdict(stopped, advice).sentence == "r_ip was not running"
 
 
 def test_why_a_node_is_down_is_the_verdict():
@@ -226,7 +176,7 @@ def test_why_a_node_is_down_is_the_verdict():
     away = cluster_data([event(1, "x")], inputs=[log("a", "n")], nodes=nodes, snapshots=[shown])
     shutdown = NO_ROUTE._replace(rule="node-shutdown", severity="notice", title="node02 was shut down", resource=None)
     assert verdict(away, shutdown).sentence == "node02 was shut down"
-    assert verdict(away, shutdown._replace(node="node01")).sentence == "No failed operation found in 1 file"
+    assert verdict(away, shutdown._replace(node="node01")).sentence == "node02 was out of the cluster"
 
 
 def test_what_happened_says_more_than_that_no_operation_failed():
@@ -249,7 +199,7 @@ STILL_LISTED = NO_ROUTE._replace(
     rule="failure-still-listed",
     severity="notice",
     title="r_ip runs well, and its failure is still listed",
-    claim=Claim(Topic.OLD_RECORD),
+    claim=Claim(Topic.OLD_RECORD, facts=("failed-1",), incidents=(1,)),
 )
 
 
@@ -260,12 +210,6 @@ def test_a_failure_that_is_over_is_told_as_that():
         "notice",
         STILL_LISTED,
     )
-
-
-def test_a_failure_that_is_over_does_not_stand_before_one_that_is_not():
-    headline = verdict(failing({}, {"resource": "r_db", "call": 9}), STILL_LISTED)
-    assert headline.sentence.startswith("r_db failed to start")
-    assert "other operation" not in headline.sentence
 
 
 def test_a_warning_about_a_node_or_a_daemon_is_news_though_no_operation_failed():

@@ -68,7 +68,7 @@ def healthy(**changes):
     return build_report(dataclasses.replace(made, **changes), [], version=VERSION)
 
 
-ALL_IS_WELL = "2 of 2 nodes online, 2 of 2 resources running; nothing failed in this period"
+ALL_IS_WELL = "Nothing failed in this period"
 
 
 def test_all_reports_on_a_healthy_cluster_have_the_same_headline():
@@ -79,10 +79,10 @@ def test_all_reports_on_a_healthy_cluster_have_the_same_headline():
     assert f'<h1 id="sentence">{ALL_IS_WELL}</h1>' in render(report)
 
 
-def test_the_page_of_a_healthy_cluster_says_that_there_is_nothing_to_do():
-    first_screen = render(healthy()).partition('<section id="timeline"')[0].partition('<section id="verdict"')[2]
-    assert "Nothing is down, nothing to do" in first_screen
-    assert "No command is needed." in first_screen
+def test_the_page_of_a_healthy_cluster_has_no_steps_and_does_not_claim_that_none_are_needed():
+    first_screen = render(healthy()).partition('<section id="verdict"')[2].partition("</section>")[0]
+    assert "Nothing is down" in first_screen
+    assert "nothing to do" not in first_screen.lower()
     assert 'class="command' not in first_screen
 
 

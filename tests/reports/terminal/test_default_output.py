@@ -47,14 +47,14 @@ def test_another_error_is_named_while_it_lasts(over_us, is_named):
     assert ("db cannot start" in shown(FINDING, other)) is is_named
 
 
-@pytest.mark.parametrize(("outages", "listed"), [("abcdefgh", 8), ("aaaaaaaa", 3)])
+@pytest.mark.parametrize(("outages", "listed"), [("abcdefgh", 8), ("aaaaaaaa", 4)])
 def test_the_cause_of_each_outage_is_listed_and_displaces_no_step(outages, listed):
     others = [
         NO_ROUTE._replace(title=f"disk {number} is broken", claim=Claim(outages=(name,)))
         for number, name in enumerate(outages)
     ]
     text = shown(FINDING, *others)
-    assert text.count("is broken") == listed
+    assert text.count("is broken") == listed  # the headline, and three more unless each explains another outage
     assert text.count("$ ") == shown(FINDING, *others[:3]).count("$ ")
 
 
