@@ -59,5 +59,5 @@ def _too_few_replicas(data: ClusterData, resource: str, running: int, total: int
     )
     configured = resource_of(data, resource)
     return FailoverObstacle(
-        "too-few-replicas", sentence, (configured and configured.source,), (fix,), resource=resource
+        "too-few-replicas", sentence, (configured.source,) if configured else (), (fix,), resource=resource
     )

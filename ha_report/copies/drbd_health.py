@@ -88,7 +88,8 @@ def diskless_nodes(data: ClusterData, resource: str) -> frozenset[str]:
 
     The kernel logs them as Diskless, too.  So these are the ones for which no line or status shows that they have a disk.
     """
-    without_disk, with_disk = set(), set()
+    without_disk: set[str] = set()
+    with_disk: set[str] = set()
     for event in events_of(data, "drbd-peer-disk"):
         change = _PEER_DISK_CHANGE.search(event.text)
         if change and event.node and is_device_of(data, str(event.reason), resource):

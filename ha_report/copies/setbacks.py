@@ -71,7 +71,7 @@ def remaining_holders(data: ClusterData, setback: Setback) -> list[str]:
 @per_cluster
 def endangered_copies(data: ClusterData) -> list[tuple[str, str]]:
     """Return the resource and the node of each copy that may have writes that the primary lacks."""
-    copies = []
+    copies: list[tuple[str, str]] = []
     for resource in replicated_resources(data):
         nodes = {node for setback in setbacks_of(data, resource) for node in remaining_holders(data, setback)}
         if _may_have_diverged_by_writes(data, resource):
