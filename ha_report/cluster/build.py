@@ -27,7 +27,7 @@ from ha_report.files.sudo_arguments import without_private_arguments
 from ha_report.history.final_status import final_node_states, final_resource_states, last_status
 from ha_report.history.hidden_resources import add_failed_and_inactive
 from ha_report.logs.lines.quotes import Quotes
-from ha_report.times import microseconds
+from ha_report.times import microseconds, unknown_zone
 
 _SCHEDULERS = {"pengine", "pacemaker-schedulerd"}
 _CLUSTER_LAYERS = {"heartbeat": "Heartbeat", "ccm": "Heartbeat", "corosync": "corosync", "openais": "openais"}
@@ -70,6 +70,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         facts=sorted(readings.facts, key=lambda file: (untimed_first(file), file.file)),
         window_us=covered_period(readings.inputs, failed),
         zone=zone_of(readings),
+        has_zone=readings.has_zone,
         clock_shifts=readings.clock_shifts,
         notes=readings.notes,
         other_hosts=readings.other_hosts,
@@ -150,7 +151,8 @@ def zone_of(readings: Readings) -> tzinfo:
     """Return the zone in which most events were logged."""
     if readings.changing_zone:
         return readings.changing_zone
-    return timezone(max(readings.offsets, key=readings.offsets.__getitem__, default=timedelta(0)))
+    offset = max(readings.offsets, key=readings.offsets.__getitem__, default=timedelta(0))
+    return timezone(offset) if readings.has_zone else unknown_zone(offset)
 
 
 def covered_period(inputs: list[InputFile], failed: list[FailedOperation]) -> tuple[int | None, int | None]:
