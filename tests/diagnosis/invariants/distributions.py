@@ -12,6 +12,7 @@ import re
 from datetime import datetime
 from typing import NamedTuple
 
+from parsers.recognise import OWN_FILES
 from tests.diagnosis.invariants.other_zones import in_zone
 
 _SYSTEMD = r"( systemd\[\d+\]: "
@@ -60,12 +61,12 @@ DISTRIBUTIONS = {
 
 def rewrite(bundle, distribution, zone):
     """Rewrite the files of an unpacked bundle in place."""
-    for path in [path for path in bundle.glob("*/**/*") if path.is_file()]:
+    for path in [path for path in bundle.rglob("*") if path.is_file() and path.name not in OWN_FILES]:
         codec = bz2 if path.suffix == ".bz2" else None
         content = codec.decompress(path.read_bytes()) if codec else path.read_bytes()
         content = reworded(in_zone(path.name, content.decode("latin-1"), zone), distribution).encode("latin-1")
         path.write_bytes(codec.compress(content, 1) if codec else content)
-    for folder in [path for path in bundle.iterdir() if path.is_dir()]:
+    for folder in [bundle, *(path for path in bundle.iterdir() if path.is_dir())]:
         _write_system_logs(folder, distribution)
     if (bundle / "manifest.json").exists():
         _update_manifest(bundle)
