@@ -33,7 +33,7 @@ def is_about_files(report, part):
     )
     is_about_lines = part.label in (UNKNOWN_STATE, "Still reporting errors")  # lines that are unreadable, or repeat
     return (
-        part.kind == "source"
+        part.kind in ("source", "caveat")
         or is_about_lines
         or lacks_names
         or part.full_text in (NOTHING_FAILED, NO_FAILURE_LISTED, UNKNOWN_STATE)
