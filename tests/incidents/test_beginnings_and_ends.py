@@ -186,3 +186,12 @@ def test_a_plan_with_escaped_tabs_shows_what_ran_on_a_lost_node(tmp_path):
     move = line(601, "pengine[8]:  notice: Move    shop#011(Started red -> blue)", "blue")
     [incident], _ = diagnosed(tmp_path, {"messages": sorted([idle(0), *lost(600, "red"), move, result(606, "start")])})
     assert list(incident.downtimes) == ["shop"]
+
+
+def test_the_failed_start_of_a_replica_is_not_over_when_the_service_is_back(tmp_path):
+    clone = [*CONFIGURATION[:2], CONFIGURATION[3], "clone shops shop meta promotable=true"]
+    log = [result(0, "start"), result(0, "start", node="red"), result(1, "promote"), result(600, "monitor", "error")]
+    log += [result(601, "demote"), result(602, "stop"), result(603, "start", "error"), result(604, "stop")]
+    log += [result(605, "promote", node="red"), cleaned_up(900, "start_0"), result(901, "start")]
+    _, findings = diagnosed(tmp_path, {"messages": log, "crm_configure.txt": clone})
+    assert [finding.outcome for finding in findings if "could not start" in finding.title] == ["over by 00:15:01"]

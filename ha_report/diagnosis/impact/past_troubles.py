@@ -1,6 +1,7 @@
 """Adapts a remedy to the current state: drops disruptive steps if the trouble is over, or marks those that restore service."""
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.impact.corrected_parameters import is_needless_change, without_needless_changes
@@ -27,8 +28,8 @@ def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
     if end_us is None or (outage and outage.end is None and _has_failed_again(data, outage, end_us)):
         lasting = finding._replace(claim=finding.claim._replace(over_us=None))
         return lasting._replace(remedy=without_needless_changes(data, lasting))
-    back_us = (outage and outage.end and outage.end.latest_us) or _in_service_us(data, finding, end_us)
-    outcome = Phrase("over by {time}", time=format_time(back_us))
+    back_us = outage.end.latest_us if outage and outage.end and _is_ended_by(data, finding, outage) else None
+    outcome = Phrase("over by {time}", time=format_time(back_us or _in_service_us(data, finding, end_us)))
     return finding._replace(outcome=outcome, remedy=_harmless_steps(data, finding))
 
 
@@ -40,6 +41,16 @@ def _last_outage_of_service(data: ClusterData, finding: Finding) -> ServiceOutag
         return None
     outages = incidents_of(data.whole or data)[claim.incidents[-1] - 1].outages
     return next((outage for outage in reversed(outages) if outage.service == service.name), None)
+
+
+def _is_ended_by(data: ClusterData, finding: Finding, outage: ServiceOutage) -> bool:
+    """Say whether failures are over when an outage is.  An instance of a clone can stay broken while the service runs."""
+    failures = [fact_with_id(data, fact_id) for fact_id in finding.claim.failures]
+    end_us = outage.end and outage.end.latest_us
+    if end_us is None or any(failure.span[1] > end_us for failure in failures):
+        return False
+    is_clone = finding.resource in multi_node_resources(data)
+    return not is_clone or all(failure.detail == "monitor" for failure in failures)
 
 
 def _has_failed_again(data: ClusterData, outage: ServiceOutage, recovered_us: int) -> bool:

@@ -7,7 +7,7 @@ from itertools import pairwise
 import pytest
 
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING
-from ha_report.facts.all_facts import facts_during, facts_of
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.all_incidents import incidents_of
@@ -109,7 +109,9 @@ def unseen(case):
         service, entry = service_of(case.data, fact.resource), entries.get(fact.id)
         if service and fact.follows in entries:
             downtime = dict(entry.downtimes).get(service.name) if entry else None
-            if downtime is None or most(downtime) + ROUNDING < (math.inf if fact.lasts else least(fact.length)):
+            before_us = max(0, fact_with_id(case.data, fact.follows).span[0] - most(fact.begin))
+            unseen_us = math.inf if fact.lasts else least(fact.length) - before_us
+            if downtime is None or most(downtime) + ROUNDING < unseen_us:
                 yield f"{fact.resource} was unseen for {fact.length}, but down for {downtime}"
 
 
