@@ -61,7 +61,8 @@ DISTRIBUTIONS = {
 
 def rewrite(bundle, distribution, zone):
     """Rewrite the files of an unpacked bundle in place."""
-    for path in [path for path in bundle.rglob("*") if path.is_file() and path.name not in OWN_FILES]:
+    files = [path for path in bundle.rglob("*") if path.is_file() and path.name not in OWN_FILES]
+    for path in {path.stat().st_ino: path for path in files}.values():  # crm report links equal files
         codec = bz2 if path.suffix == ".bz2" else None
         content = codec.decompress(path.read_bytes()) if codec else path.read_bytes()
         content = reworded(in_zone(path.name, content.decode("latin-1"), zone), distribution).encode("latin-1")
