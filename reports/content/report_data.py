@@ -151,7 +151,7 @@ class Lane(NamedTuple):
     """One row of the timeline."""
 
     name: str
-    kind: str  # "node", "resource", "group", "clone", "partitions", "transitions", "changes", ...
+    kind: str  # "node", "resource", "group", "clone", "partitions", "changes", ...
     bars: tuple[Bar, ...] = ()
     marks: tuple[Mark, ...] = ()
     members: tuple["Lane", ...] = ()  # lanes that are folded into this one
@@ -180,7 +180,7 @@ class Timeline(NamedTuple):
     nodes: tuple[Lane, ...]  # only affected nodes; the same goes for `resources`
     resources: tuple[Lane, ...]
     quiet_lanes: tuple[Lane, ...]  # all other nodes and resources
-    cluster: tuple[Lane, ...]  # partitions, transitions, changes of the configuration
+    cluster: tuple[Lane, ...]  # partitions, changes of the configuration
     density: tuple[Density, ...]  # from coarse to fine
 
     @property

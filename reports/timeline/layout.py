@@ -15,7 +15,7 @@ from reports.timeline.lane_members import number_of_resources, with_members
 
 # Of several marks at the same place, the one with the highest number is shown.
 MARK_PRIORITY = {
-    "failed": 9, "not-fenced": 9, "lost": 8, "fenced": 7, "quorum-lost": 6, "stopped": 4, "change": 3, "decided": 3, "cleaned": 2, "quorum": 2, "transition": 1,
+    "failed": 9, "not-fenced": 9, "lost": 8, "fenced": 7, "quorum-lost": 6, "change": 3, "decided": 3, "cleaned": 2, "quorum": 2,
 }  # fmt: skip
 
 EDGE_MARGIN = 1.2  # percent left free on both sides for marks at the very end; timeline_axis.js has the same

@@ -28,7 +28,6 @@ from ha_report.content.timeline.marks import (
     failure_marks,
     merge_marks,
     node_marks,
-    transition_marks,
 )
 from ha_report.content.timeline.node_lanes import Lines, dated_periods, log_gap_bars, node_bars, node_spans
 from ha_report.content.timeline.resource_lanes import LaneData, outage_bars, resource_lanes
@@ -151,11 +150,10 @@ def _partition_bar(data: ClusterData, partition: Partition, timeline_end: dateti
 
 
 def _cluster_lanes(data: ClusterData, end: datetime) -> list[Lane]:
-    """Return the lanes for partitions, transitions and configuration changes."""
+    """Return the lanes for partitions and configuration changes."""
     split = tuple(_partition_bar(data, partition, end) for partition in partitions(data))
     lanes = [
         Lane("partitions", "partitions", split),
-        Lane("transitions", "transitions", (), tuple(transition_marks(data))),
         Lane("changes", "changes", (), tuple(change_marks(data))),
     ]
     return [lane for lane in lanes if lane.bars or lane.marks]

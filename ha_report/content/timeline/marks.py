@@ -1,6 +1,6 @@
 """Marks of the timeline: what happened at one moment, with the log lines that report it.
 
-The mark of a fact has that fact's sentence.  Decisions and transitions are not facts: they repeat a line of the scheduler,
+The mark of a fact has that fact's sentence.  Decisions are not facts: they repeat a line of the scheduler,
 in the words of timeline_words.html.j2.
 """
 
@@ -30,7 +30,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.absences import Onset
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.incidents.story.changes import change_steps
-from ha_report.times import instant, microseconds, utc
+from ha_report.times import instant, microseconds
 from ha_report.wording.statements import Statement, describe_end, describe_start
 from reports.content.report_data import Mark
 from reports.text.formatting import operation_text, result_text
@@ -38,7 +38,6 @@ from reports.text.formatting import operation_text, result_text
 EventsBySource = Mapping[Source, Event]  # the events by their lines
 
 MAX_EVIDENCE = 3  # lines of one mark
-MAX_TRANSITIONS = 3_000  # above this number, close transitions share a mark
 MAX_QUOTED_CHANGES, MAX_LINES_TO_UNPACK = 300, 10_000
 LONGEST_QUOTE = 300  # characters of a line
 _MARK_KINDS = {
@@ -149,27 +148,6 @@ def _facts_with_evidence(data: ClusterData, *kinds: FactKind) -> Iterator[tuple[
 def _fact_mark(time_us: int, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
     words = ("node", fact.node or ""), ("sentence", describe_start([fact], None).text)
     return Mark(instant(time_us), kind, words, evidence, facts=(fact.id,))
-
-
-def transition_marks(data: ClusterData) -> list[Mark]:
-    """Return a mark at the end of each transition; if there are too many, merge close ones with the same status."""
-    ended = [event for event in distinct_events(events_of(data, "transition-ended")) if has_time(event)]
-    if len(ended) <= MAX_TRANSITIONS:
-        return [*map(_transition_mark, ended)]
-    bin_width_us = (ended[-1].time_us - ended[0].time_us) // MAX_TRANSITIONS + 1
-    groups: dict[tuple[int, str | None], list[TimedEvent]] = defaultdict(list)
-    for event in ended:
-        groups[event.time_us // bin_width_us, event.status].append(event)
-    return [
-        _transition_mark(run[0])._replace(occurrences=len(run), last_time=utc(run[-1].time_us))
-        for run in groups.values()
-    ]
-
-
-def _transition_mark(event: TimedEvent) -> Mark:
-    words = {"number": event.value or "?", "status": event.status or "", "node": event.writer or ""}
-    kind = "transition" if event.status == "Complete" else "stopped"
-    return _event_mark(event, kind, words)
 
 
 def change_marks(data: ClusterData) -> list[Mark]:

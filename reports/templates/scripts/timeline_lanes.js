@@ -12,7 +12,7 @@
   const DIGIT = 7;
   const ROOM = 24; // pixels at the right edge
   const EXTENT = 9; // pixels from the edge of a mark to its centre
-  const GRAVITY = ["failed", "not-fenced", "lost", "fenced", "quorum-lost", "stopped", "change", "cleaned", "quorum"];
+  const GRAVITY = ["failed", "not-fenced", "lost", "fenced", "quorum-lost", "change", "cleaned", "quorum"];
 
   const barOf = (group) => ({
     group,

@@ -74,13 +74,6 @@ def test_a_timeline_is_bounded_whatever_it_shows(nodes, resources, days):
     assert failures == len(range(0, resources, 7)) * (days - 1)
 
 
-def test_transitions_of_months_are_counted_each_once():
-    made = timeline_of(months(2, 1, 90, events=20_000))
-    lane = next(lane for lane in made.cluster if lane.kind == "transitions")
-    assert len(lane.marks) < MAX_MARKS
-    assert sum(mark.occurrences for mark in lane.marks) > 19_000
-
-
 def test_short_bars_together_are_one_that_counts_them():
     made = merge_bars([bar(0, 100), *(bar(100 + number, 101 + number) for number in range(5))], timedelta(seconds=10))
     assert [(merged.state, merged.quantity) for merged in made] == [("started", 0), ("busy", 5)]

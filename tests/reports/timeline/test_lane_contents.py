@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.cluster.model.core import NodeState, ResourceState, Source
 from ha_report.content.timeline.build_timeline import merge_bars
-from ha_report.content.timeline.marks import MAX_TRANSITIONS, failure_marks, merge_marks, node_marks, transition_marks
+from ha_report.content.timeline.marks import failure_marks, merge_marks, node_marks
 from ha_report.content.timeline.node_lanes import log_gap_bars, node_bars, node_spans
 from ha_report.content.timeline.resource_lanes import outage_bars, subtract_bars
 from ha_report.history.periods import history_of
@@ -87,26 +87,6 @@ def test_the_marks_of_a_node_are_in_order_of_time_and_need_one():
         event(0, "Quorum acquired", kind="quorum", value="acquired", time_us=None),
     ]  # fmt: skip
     assert [mark.kind for mark in node_marks(cluster_data(events))["node01"]] == ["quorum-lost", "fenced"]
-
-
-@pytest.mark.parametrize(("status", "kind"), [("Complete", "transition"), ("Stopped", "stopped")])
-def test_a_transition_is_marked_with_its_number_its_end_and_its_line(status, kind):
-    ended = event(5, f"Transition 7: {status}", kind="transition-ended", value="7", status=status)
-    words = (("number", "7"), ("status", status), ("node", "node01"))
-    assert transition_marks(cluster_data([ended])) == [
-        Mark(second(5), kind, words, ((ended.file, ended.line, ended.text),))
-    ]
-
-
-def test_transitions_beyond_the_limit_are_counted_in_the_marks_of_their_status():
-    seconds = range(MAX_TRANSITIONS * 3)
-    status = ("Complete", "Complete", "Stopped")
-    ended = [event(at, "x", kind="transition-ended", value=str(at), status=status[at % 3]) for at in seconds]
-    marks = transition_marks(cluster_data(ended))
-    assert len(marks) <= 2 * (MAX_TRANSITIONS + 1)
-    assert sum(mark.occurrences for mark in marks if mark.kind == "stopped") == MAX_TRANSITIONS
-    assert sum(mark.occurrences for mark in marks) == len(seconds)
-    assert max(mark.last_time for mark in marks) == second(seconds[-1])
 
 
 def test_marks_are_merged_that_are_closer_than_the_grain():

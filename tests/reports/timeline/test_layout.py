@@ -37,14 +37,14 @@ def test_ticks_are_round_and_tell_the_date_where_it_is_new(seconds, labels):
 def test_of_marks_that_would_cover_each_other_the_gravest_stands_for_all():
     made = timeline_of(nic_none())
     marks = [
-        Mark(second(30), "transition", (), ()),
-        Mark(second(30.01), "stopped", (), (), 3),
+        Mark(second(30), "quorum", (), ()),
+        Mark(second(30.01), "lost", (), (), 3),
         Mark(second(33), "change", (), ()),
     ]
-    shown_marks = TimelineLayout(made, lambda _: None).shown_marks(Lane("transitions", "transitions", (), tuple(marks)))
+    shown_marks = TimelineLayout(made, lambda _: None).shown_marks(Lane("node01", "node", (), tuple(marks)))
     assert [(shown.mark.kind, shown.occurrences) for shown in shown_marks] == [
-        ("transition", 0),
-        ("stopped", 4),
+        ("quorum", 0),
+        ("lost", 4),
         ("change", 1),
     ]
 
@@ -71,10 +71,10 @@ def test_a_mark_with_a_number_has_room_for_it_before_the_next():
 
 
 def test_a_graver_mark_draws_in_those_that_it_would_cover():
-    """The change joins the transition, and stands for it; the clean-up is far from the transition, and not from the change."""
-    marks = [Mark(second(at), kind, (), ()) for at, kind in ((10, "transition"), (11, "change"), (11.5, "cleaned"))]
+    """The change joins the quorum mark, and stands for it; the clean-up is far from the quorum mark, and not from the change."""
+    marks = [Mark(second(at), kind, (), ()) for at, kind in ((10, "quorum"), (11, "change"), (11.5, "cleaned"))]
     assert [(shown.mark.kind, shown.occurrences) for shown in shown_marks(marks)] == [
-        ("transition", 0),
+        ("quorum", 0),
         ("change", 3),
         ("cleaned", 0),
     ]
