@@ -26,7 +26,6 @@ from ha_report.content.answer import healthy_headline
 from ha_report.diagnosis.checks.run import SUBJECTS
 from ha_report.knowledge.base import built_in_symptoms, known_issues
 from ha_report.knowledge.checks import check_texts
-from ha_report.wording import labels
 from ha_report.wording.phrases import _UNITS
 from reports.markdown import details, mermaid_gantt
 from reports.terminal import full_view
@@ -47,8 +46,6 @@ def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     """Yield the file and the text of each entry of tables, which no call contains."""
     yield "ha_report/translation.py", translation.MISSING_VALUE
     yield from (("ha_report/wording/phrases.py", text) for _, text in _UNITS)
-    texts_of_labels = (*labels.LABELS.values(), *labels.SPECIAL_LABELS.values(), labels.OTHER_LABEL)
-    yield from (("ha_report/wording/labels.py", text) for text in texts_of_labels)
     changes = (*model.SENTENCES.values(), *model.SENTENCES_WITH_USER.values(), model.FALLBACK_SENTENCE)
     yield from (("ha_report/cluster/changes/model.py", text) for text in changes)
     counted = (

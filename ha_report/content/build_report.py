@@ -31,7 +31,6 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.logs.lines.line_map import in_original_lines
-from ha_report.results.finding import Topic
 from reports.content.report_data import Excerpt, Placement, Report, StoryStep, Timeline
 from reports.incident_list.model import IncidentEntry
 
@@ -96,7 +95,6 @@ def build_report(
         report.hana_periods = tuple(hana_periods(data))
     report.settings, report.changes = settings_of(data), changes_of(data)
     report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in data.strangers)
-    report.older_failures = _older_failures(data, report)
     report.differences = tuple(differences_of(data, shown))
     report.postmortem = postmortem_of(data, report)
     report.tabs = () if question.incident else other_tabs(data, report)
@@ -137,16 +135,6 @@ def _with_evidence_on(data: ClusterData, findings: Sequence[Finding], wanted: It
         return new._replace(claim=new.claim._replace(repeats=tuple(map(completed, repeats)))) if repeats else new
 
     return list(map(completed, findings))
-
-
-def _older_failures(data: ClusterData, report: Report) -> tuple[Finding, ...]:
-    """Return the failures from before the logs, which only a status output or the CIB still records."""
-    by_resource_and_node: dict[tuple[str | None, str | None], Finding] = {}  # one for each resource and node
-    for finding in report.other_findings:
-        is_failure = finding.severity == "error" or finding.claim.topic == Topic.OLD_RECORD
-        if is_failure and is_outdated(data, finding):
-            by_resource_and_node.setdefault((finding.resource, finding.node), finding)
-    return tuple(by_resource_and_node.values())
 
 
 def _entries(

@@ -258,7 +258,6 @@ class Report(Summary):
     changes: tuple[Change, ...] = ()
     placement_answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
     stale_nodes: tuple[NodeState, ...] = ()  # listed by the status, but not nodes of the cluster
-    older_failures: tuple[Finding, ...] = ()  # failures from before the logs
     differences: tuple[NodeDifference, ...] = ()  # between the nodes, the relevant first
     postmortem: Postmortem | None = None
     incidents: tuple[IncidentEntry, ...] = ()  # for a terminal, only the latest and the one that is told

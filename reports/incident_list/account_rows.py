@@ -3,7 +3,7 @@
 from datetime import tzinfo
 from typing import NamedTuple
 
-from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.account.model import AccountLink
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from ha_report.wording.times import TimeFormatter, is_vague, when_phrase
@@ -11,22 +11,13 @@ from reports.findings.labelled_parts import short_title
 from reports.summary.summary_data import Summary
 from reports.text.formatting import common_day
 
-ROLE_NAMES = {
-    LinkRole.TRIGGER: Phrase("Trigger"),
-    LinkRole.FAULT: Phrase("Fault"),
-    LinkRole.RESPONSE: Phrase("Response"),
-    LinkRole.OBSTACLE: Phrase("Obstacle"),
-    LinkRole.REPAIR: Phrase("Repair"),
-    LinkRole.AFTERMATH: Phrase("Aftermath"),
-}
 MAX_LINKS = 14
 
 
 class AccountRow(NamedTuple):
-    """A link in three cells."""
+    """A link in two cells."""
 
     time: str  # empty if it has none
-    role: str
     text: str
 
 
@@ -37,7 +28,7 @@ def account_row(link: AccountLink, clock: TimeFormatter) -> AccountRow:
         time = when_phrase(link.time, clock)
     elif time_us is not None:
         time = Phrase("by {clock}", clock=clock(time_us)) if is_vague(link.time) else clock(time_us)
-    return AccountRow(time, ROLE_NAMES[link.role], link.statement.text)
+    return AccountRow(time, link.statement.text)
 
 
 def event_rows(summary: Summary) -> list[AccountRow]:

@@ -151,10 +151,8 @@ def _obstacle_links(
         if not holds and fact.kind is FactKind.BANNED and is_later(fact.time_us, fault_us):
             failed_us = fact_with_id(data, fact.follows).time_us if fact.follows else None
             link = link._replace(time=at(last_of(fact.time_us, failed_us)))
-        elif fact.kind in OUTAGES:
-            link = link._replace(label=Phrase("Nowhere to run"), node=None)
-        elif fact.kind is FactKind.CHANGED:
-            link = link._replace(label=Phrase("Blocked by an earlier change"), node=None)
+        elif fact.kind in OUTAGES or fact.kind is FactKind.CHANGED:
+            link = link._replace(node=None)
         elif fact.kind is FactKind.ABSENT and not holds and (command := leaving_command(data, fact)):
             why = describe_start([command], time_formatter(data)).text
             text = Phrase("{what} ({why})", what=statement.text, why=why)

@@ -13,7 +13,6 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
-from ha_report.wording.labels import label_of
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import Statement, describe_end
 
@@ -61,7 +60,6 @@ class AccountLink(NamedTuple):
     role: LinkRole
     time: Bounds  # when it played its role; unknown for a state at the end of the files
     statement: Statement
-    label: str  # the same in a few words, for a picture
     kind: FactKind | None = None  # of its first fact
     node: str | None = None
     tie: Tie = Tie.RECORD
@@ -134,7 +132,7 @@ def link_of(role: LinkRole, time: Bounds, statement: Statement, facts: Sequence[
     """Return the link that tells similar facts."""
     nodes = {fact.node for fact in facts}
     node = nodes.pop() if len(nodes) == 1 else None
-    return AccountLink(role, time, statement, label=label_of(facts), kind=facts[0].kind, node=node)
+    return AccountLink(role, time, statement, kind=facts[0].kind, node=node)
 
 
 def end_link(role: LinkRole, facts: Sequence[Fact]) -> AccountLink | None:
@@ -142,7 +140,7 @@ def end_link(role: LinkRole, facts: Sequence[Fact]) -> AccountLink | None:
     statement, end = describe_end(facts, None), facts[0].end
     if statement is None or end is None:
         return None
-    return link_of(role, end, statement, facts)._replace(label=statement.text, tells_end=True)
+    return link_of(role, end, statement, facts)._replace(tells_end=True)
 
 
 def in_vain(repair: AccountLink, resources: Sequence[str]) -> AccountLink:

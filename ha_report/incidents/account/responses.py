@@ -179,10 +179,7 @@ def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
         ended = [fact for fact in latest if is_recovery(data, fact) and fact.span[1] > left_again.get(fact.node, 0)]
         for facts in group_similar(ended, by_end=True)[: None if kind is FactKind.ABSENT else 1]:
             if link := end_link(LinkRole.RESPONSE, facts):
-                is_node = kind is FactKind.ABSENT and link.node
-                yield link._replace(
-                    label=Phrase("{node} rejoined", node=link.node) if is_node else Phrase("Contact restored")
-                )
+                yield link
         told_us = max((fact.span[1] for fact in ended), default=told_us)
 
 
@@ -196,7 +193,7 @@ def _boot_links(incident: Incident) -> Iterator[AccountLink]:
     boots = {fact.node: fact for fact in incident.facts if fact.kind is FactKind.BOOTED and fact.node in outside}
     for boot in boots.values():
         statement = describe_start([boot], None)
-        yield link_of(LinkRole.RESPONSE, boot.begin, statement, [boot])._replace(label=statement.text)
+        yield link_of(LinkRole.RESPONSE, boot.begin, statement, [boot])
 
 
 def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
@@ -215,7 +212,7 @@ def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
         if command := clearing_command(data, facts[0]):
             yield _clearing_link(command, fact_with_id(data, str(facts[0].follows)))
         elif not _ended_with_clean_up(data, facts[0]) and (link := end_link(LinkRole.RESPONSE, facts)):
-            yield link._replace(label=Phrase("Ban lifted"))
+            yield link
 
 
 def _may_have_gone_with_resource(data: ClusterData, ban: Fact) -> bool:

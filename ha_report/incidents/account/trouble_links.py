@@ -26,7 +26,6 @@ from ha_report.results.finding import Finding, Topic
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from ha_report.wording.failure_reasons import with_fatal_signal
-from ha_report.wording.labels import OTHER_LABEL
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar, statement_of
 from ha_report.wording.times import time_formatter
@@ -203,9 +202,5 @@ def _finding_link(incident: Incident, finding: Finding) -> AccountLink:
     statement = Statement(
         Phrase.joined([finding.title]), (*claim.facts, *claim.stated) or ids_of(*incident.facts[:1]), sources
     )
-    if is_obstacle:
-        return AccountLink(
-            LinkRole.OBSTACLE, time, statement, Phrase("Recovery blocked"), node=finding.node, holds=holds
-        )
-    label = Phrase(OTHER_LABEL, node=finding.node)
-    return AccountLink(LinkRole.AFTERMATH, time, statement, label, node=finding.node, holds=holds)
+    role = LinkRole.OBSTACLE if is_obstacle else LinkRole.AFTERMATH
+    return AccountLink(role, time, statement, node=finding.node, holds=holds)
