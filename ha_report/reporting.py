@@ -2,8 +2,9 @@
 
 from ha_report import __version__
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.content.answer.subject import Question
 from ha_report.content.build_report import build_report
-from ha_report.content.build_summary import ANY_INCIDENT, Question
+from ha_report.content.build_summary import ANY_INCIDENT
 from ha_report.content.event_importance import event_columns_of
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of

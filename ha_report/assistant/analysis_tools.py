@@ -8,7 +8,7 @@ from ha_report.audit.audit import audit_of
 from ha_report.cluster.cluster_data import Window
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import base_name
-from ha_report.content.build_summary import Question
+from ha_report.content.answer.subject import Question
 from ha_report.incidents.choice import chosen_incident
 from ha_report.logs.lines.line_map import in_original_lines
 from ha_report.logs.reader.line_times import overlaps

@@ -17,7 +17,7 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.page_contents import page_contents_text
 from ha_report.commands.progress import progress_bar
-from ha_report.content.build_summary import Question
+from ha_report.content.answer.subject import Question
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_atomically
 from ha_report.masking.mask import Mask

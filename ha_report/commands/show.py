@@ -18,7 +18,8 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
-from ha_report.content.build_summary import Question, build_summary
+from ha_report.content.answer.subject import Question
+from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
 from ha_report.errors import CHECK_FAILED
 from ha_report.incidents.choice import chosen_incident
@@ -42,7 +43,7 @@ class ViewOptions(NamedTuple):
     check: bool = False
     pager: bool = True
     redact: bool = True
-    is_about_present: bool = False  # an incident that is over counts only while the CIB records its failure
+    asked_us: int | None = None  # when `status` was asked about the present
 
     def validate(self, *, has_choice: bool = False) -> None:
         """Raise a usage error if options exclude each other; `has_choice` says whether --incident was given."""
@@ -133,7 +134,7 @@ def answer_on(
     """Diagnose a cluster whose files are open.  With `arguments`, another command reads the same files."""
     diagnosis, mask = diagnosis_of(data, chosen), Mask(data, secrets=view.redact)
     print_problems(mask.warnings)
-    question = Question(chosen, view.is_about_present)
+    question = Question(chosen, view.asked_us)
     has_error = any(finding.severity == "error" for finding in diagnosis.findings)
     status = CHECK_FAILED if view.check and has_error else None
     if view.trace:

@@ -65,7 +65,6 @@ def status(
     ha-report status --from-node node01 -u root
     """  # noqa: D301 - click needs a literal backspace
     view = ViewOptions(form, language, brief=brief, everything=everything, check=check, pager=pager)
-    view = view._replace(is_about_present=begin is None and choice is None)
     view.validate(has_choice=choice is not None)
     options.window_of(begin, None, None)
     with temporary_folder() as folder:
@@ -81,7 +80,9 @@ def _examine(
         live = open_files.enter_context(live_state(folder, login))
         if live is None:
             return _from_logs(folder, login, Scope(begin), None, view, choice)
-        if begin is None and choice is None and (healthy := _healthy_answer(live, view)):
+        if begin is None and choice is None:
+            view = view._replace(asked_us=live.time_us)
+        if view.asked_us and (healthy := _healthy_answer(live, view)):
             note = Phrase("The logs were not read. To check them, add a time such as --from 2pm.")
             return _with_note(healthy, note, view), live.problems
         _print_state(live, view)

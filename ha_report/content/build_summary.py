@@ -1,17 +1,15 @@
 """Builds the summary: the data for the short outputs, which the full report extends."""
 
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import FailedOperation, base_name
 from ha_report.content.answer.build_answer import short_answer, whole_answer
-from ha_report.content.answer.subject import Choice, choose_subject
+from ha_report.content.answer.subject import Question, choose_subject
 from ha_report.content.node_cards import node_names
 from ha_report.history.last_state import is_down_now
 from ha_report.history.service_state import down_resources
 from ha_report.history.service_state_model import FailingDaemon, ServiceState
-from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.their_findings import findings_in
 from ha_report.logs.lines.line_map import in_original_lines
@@ -19,14 +17,6 @@ from ha_report.results.finding import Finding
 from ha_report.times import utc
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import FailureGroup, Summary
-
-
-class Question(NamedTuple):
-    """What the user asks about."""
-
-    incident: Incident | None = None  # given with --incident
-    is_about_present: bool = False  # as `status` is by default
-
 
 ANY_INCIDENT = Question()
 
@@ -41,7 +31,7 @@ def build_summary(
 ) -> Summary:
     """Return the summary of `findings`.  If it `is_short`, it has neither events nor steps nor proofs."""
     state = state_of(data, findings)
-    choice = choose(data, findings, state, question)
+    choice = choose_subject(data, findings, state, question)
     answer = (short_answer if is_short else whole_answer)(data, choice, findings, state)
     summary = summary_of(data, shown_findings(data, findings, question), state, answer, version)
     if not is_short:
@@ -49,11 +39,6 @@ def build_summary(
 
         summary.proofs = proofs_of(data, answer.findings, answer.headline)
     return in_original_lines(summary, data.line_maps)
-
-
-def choose(data: ClusterData, findings: Sequence[Finding], state: ServiceState, question: Question) -> Choice:
-    """Return what the answer to a question is about."""
-    return choose_subject(data, findings, state, question.incident, is_about_present=question.is_about_present)
 
 
 def shown_findings(data: ClusterData, findings: Sequence[Finding], question: Question) -> Sequence[Finding]:

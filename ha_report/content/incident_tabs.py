@@ -8,8 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import AROUND_INCIDENT
 from ha_report.content.answer.build_answer import whole_answer
 from ha_report.content.answer.headline import finding_on_fault
-from ha_report.content.answer.subject import Subject
-from ha_report.content.build_summary import Question, choose
+from ha_report.content.answer.subject import Question, Subject, choose_subject
 from ha_report.content.postmortem.build_postmortem import postmortem_of
 from ha_report.content.story_steps import ranked_story
 from ha_report.content.ticket_details import ticket_details
@@ -36,7 +35,7 @@ def other_tabs(data: ClusterData, report: Report) -> tuple[IncidentTab, ...]:
     for incident, entry in zip(incidents_of(data)[-MAX_TABS:], report.incidents[-MAX_TABS:], strict=True):
         if entry.number == report.answer.incident or is_older_than_logs(data, incident.span[1]):
             continue
-        choice = choose(data, report.findings, report.state, Question(incident))
+        choice = choose_subject(data, report.findings, report.state, Question(incident))
         if entry.end_us is None and on_first_screen.issuperset(map(id, choice.subject.findings)):
             continue  # the first screen says all that is known of it
         answer = whole_answer(data, choice, report.findings, report.state)

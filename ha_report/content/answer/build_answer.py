@@ -60,11 +60,10 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         )
     if subject.incident:
         account = account_of(data, subject.incident, subject.findings, course_of(data, subject.incident))
-        course = account.course._replace(replication=()) if has_lost_writes else account.course
-        answer = answer._replace(
-            events=events.events_of(account, answer.state_lines, answer.findings),
-            notes=tuple(events.notes_on_recovery(subject.incident, course)),
-        )
+        tells_of_replicas = has_lost_writes or any(each.claim.is_about_replicas for each in answer.findings)
+        course = account.course._replace(replication=()) if tells_of_replicas else account.course
+        links = events.events_of(account, answer.state_lines, answer.findings)
+        answer = answer._replace(events=links, notes=tuple(events.notes_on_recovery(subject.incident, course, links)))
         extra = extra._replace(
             undoing=steps_from_account.undoing_steps(data, account, own),
             preventing=steps_from_account.fence_race_steps(data, account),
@@ -140,10 +139,12 @@ def _findings_with_steps(answer: Answer, subject: Subject) -> list[Finding]:
 def _other_incidents_sentence(data: ClusterData, findings: Sequence[Finding], answer: Answer) -> str | None:
     """Return how many incidents there are, or the headline of the only other one, unless the answer has that."""
     others = [each for each in incidents_of(data) if each.number != answer.incident]
+    if all(each.lasts for each in others):  # the state lines have them
+        return None
     if len(others) > 1:
         count = f"{len(incidents_of(data)):,}"
         return Phrase("The files show {count} incidents; choose one with --incident N.", count=count)
-    if not others or others[0].lasts or (time_us := others[0].begin.time_us) is None:
+    if (time_us := others[0].begin.time_us) is None:
         return None
     number = others[0].number
     headline = headline_of(data, Subject(others[0], findings_by_number(data, findings).get(number, ())))

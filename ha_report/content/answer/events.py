@@ -1,11 +1,12 @@
 """Shortens an account to the few events of an answer, and says what took the time."""
 
 from collections.abc import Collection, Iterator, Sequence
+from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import NOTABLE_PHASE
 from ha_report.facts.model import FactKind
-from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.interventions import trigger_links
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole, main_links
 from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
@@ -58,25 +59,28 @@ def _adds_cause(link: AccountLink, finding: Finding) -> bool:
 
 
 def planned_events(data: ClusterData) -> tuple[AccountLink, ...]:
-    """Return how the latest pieces of planned work began."""
-    latest = [work for work in planned_work_of(data) if work.begin.time_us][-MAX_EVENTS:]
-    openings = (account_of(data, work, (), RecoveryCourse()).links[0] for work in latest)
-    return tuple(link for link in openings if link.time.time_us)
+    """Return the requests with which the latest pieces of planned work began."""
+    latest = [work for work in planned_work_of(data) if work.request and work.begin.time_us][-MAX_EVENTS:]
+    requests = (link for work in latest for link in islice(trigger_links(data, work, None), 1))
+    return tuple(link for link in requests if link.time.time_us)
 
 
-def notes_on_recovery(incident: Incident, course: RecoveryCourse) -> Iterator[tuple[str, str]]:
+def notes_on_recovery(
+    incident: Incident, course: RecoveryCourse, events: Sequence[AccountLink]
+) -> Iterator[tuple[str, str]]:
     """Yield labels and texts: the longest phase of an outage that is over, a fence race, and the replicas."""
     main = incident.main_outage
-    if main and main.end and (text := _longest_phase(course)):
+    if main and main.end and (text := _longest_phase(course, events)):
         yield Phrase("Why so long"), text
     for label, statements in ((Phrase("Fence race"), course.race), (Phrase("Replication"), course.replication)):
         if statements:
             yield label, Phrase.joined(statement.sentence for statement in statements)
 
 
-def _longest_phase(course: RecoveryCourse) -> str | None:
-    """Return the longest phase with its reason, if it is long and the files show what it was."""
+def _longest_phase(course: RecoveryCourse, events: Sequence[AccountLink]) -> str | None:
+    """Return the longest phase, if it is long and the files show what it was, with those reasons that are no events."""
     if course.longest is None or course.longest is PhaseKind.UNKNOWN or max(course.weights_us) < NOTABLE_PHASE:
         return None
     phase = Phrase("{sentence}.", sentence=phase_text(course.longest, dict(course.phases)[course.longest]))
-    return Phrase.joined([phase, *(reason.sentence for reason in course.longest_reasons)])
+    statements = {event.statement for event in events}
+    return Phrase.joined([phase, *(each.sentence for each in course.longest_reasons if each not in statements)])

@@ -44,6 +44,8 @@ def opening_statement(account: IncidentAccount) -> Statement:
     if fault.kind in OUTAGES and course.obstacles:
         last = course.obstacles[-1]
         return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
+    if fault.kind in OUTAGES and course.ended_by is None and not account.has_trigger:
+        return fault.statement._replace(text=Phrase("{what}; the files do not show why", what=fault.statement.text))
     stopped = [link.node for link in account.links if link.role is LinkRole.TRIGGER and link.node]
     if fault.kind is FactKind.NO_QUORUM and stopped:
         text = Phrase(

@@ -104,14 +104,16 @@ def _healthy_headline(
     ]
     coverage = [text for text in coverage_sentences(data, files_read) if text is not _NO_MESSAGES or has_logs(data)]
     sentence = _nothing_failed_sentence(data, findings)
-    settings = (Phrase("{title}. {cause}", title=each.title, cause=_short_explanation(each)) for each in changes[:1])
-    cause = Phrase.joined([*settings, *coverage])
     held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
     standby_findings = (finding for finding in held if finding.node in state.members.standby)
     service_findings = (
         finding for finding in held if finding.resource and not history_of(data).disabled_or_removed(finding.resource)
     )
     reminder = next(chain(standby_findings, service_findings), None)
+    settings = [
+        text for each in held[:1] for text in (Phrase("{sentence}.", sentence=each.title), _short_explanation(each))
+    ]
+    cause = Phrase.joined([*settings, *coverage])
     return Headline(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
 
 

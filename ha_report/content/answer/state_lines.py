@@ -134,7 +134,7 @@ def degraded_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine
         clones = [clone.name for clone in state.degraded]
         instances = (base_name(row.id) for row in data.resources if row.parent in clones)
         runs = facts_of_services(data, (*clones, *instances), FactKind.RAN)
-        yield StateLine("bad", Phrase("Degraded"), list_text(degraded), ids_of(*runs))
+        yield StateLine("doubtful", Phrase("Degraded"), list_text(degraded), ids_of(*runs))
 
 
 def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:

@@ -25,6 +25,14 @@ from ha_report.times import microseconds
 _LOSSES = (FactKind.ABSENT, FactKind.FENCED, FactKind.SPLIT, FactKind.RAN_TWICE)
 
 
+class Question(NamedTuple):
+    """What the user asks about."""
+
+    incident: Incident | None = None  # given with --incident
+    # When `status` was asked about the present.  What was over by then counts only while the CIB records its failure.
+    asked_us: int | None = None
+
+
 class Subject(NamedTuple):
     """An incident, or a trouble that belongs to none.  It has neither if nothing is worth a headline."""
 
@@ -44,18 +52,13 @@ def choose_subject(
     data: ClusterData,
     findings: Sequence[Finding],
     state: ServiceState,
-    chosen: Incident | None = None,
-    *,
-    is_about_present: bool = False,
+    question: Question,
 ) -> Choice:
-    """Return the incident that the user has `chosen`, or else the first subject in the order of urgency.
-
-    For a question about the present, an incident that is over counts only while the CIB records its failure.
-    """
-    if chosen:
+    """Return the incident that the user has chosen, or else the first subject in the order of urgency."""
+    if chosen := question.incident:
         subject = Subject(chosen, findings_by_number(data, findings).get(chosen.number, ()))
         return Choice(subject, considered=findings if chosen.lasts else ())
-    candidates = _Candidates(data, findings, state, is_about_present=is_about_present)
+    candidates = _Candidates(data, findings, state, question.asked_us)
     urgent = [*candidates.lasting(), *candidates.harming_a_running_service()]
     subjects = chain(
         urgent,
@@ -75,19 +78,21 @@ class _Candidates:
     """The possible subjects.  Each method yields those of one degree of urgency, the best first."""
 
     def __init__(
-        self, data: ClusterData, findings: Sequence[Finding], state: ServiceState, *, is_about_present: bool
+        self, data: ClusterData, findings: Sequence[Finding], state: ServiceState, asked_us: int | None
     ) -> None:
         self._data, self._state = data, state
         by_number = findings_by_number(data, findings)
         incidents = incidents_of(data)
-        if is_about_present:
-            incidents = [each for each in incidents if _matters_now(data, each, by_number.get(each.number, ()))]
+        if asked_us is not None:
+            incidents = [
+                each for each in incidents if _matters_now(data, each, by_number.get(each.number, ()), asked_us)
+            ]
         self._incidents = {each.number: Subject(each, by_number.get(each.number, [])) for each in incidents}
         self._latest_first = sorted(incidents, key=_last_trouble_us, reverse=True)
         self._outside = {
             id(finding): Subject(None, [finding])
             for finding in by_number.get(None, ())
-            if not (is_about_present and finding.claim.over_us)
+            if asked_us is None or (finding.claim.over_us or asked_us) >= asked_us
         }
         self._all_findings = findings
         self.findings = [each for each in findings if self._subject_of(each) and not is_outdated(data, each)]
@@ -103,10 +108,10 @@ class _Candidates:
 
     def harming_a_running_service(self) -> Iterator[Subject]:
         """It keeps failing its checks or repeating an error, or has no usable replica."""
-        flapping = {service.name for service in self._state.flapping}
+        failing = {service.name for service in self._state.flapping} | {each.name for each in self._state.in_doubt}
         for incident in self._latest_first:
-            if failed := flapping.intersection(fact.resource for fact in incident.troubles):
-                flapping -= failed
+            if failed := failing.intersection(fact.resource for fact in incident.troubles):
+                failing -= failed
                 yield self._incidents[incident.number]
         without_replica = resources_without_replica(self._data)
         for finding in self._present():
@@ -170,9 +175,10 @@ class _Candidates:
         return self._outside.get(id(finding))
 
 
-def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> bool:
-    """Say whether an incident lasts, left a node or a replica missing, or has a failure that the CIB still records."""
-    if incident.lasts or any(fact.kind is FactKind.ABSENT and fact.lasts for fact in incident.troubles):
+def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Finding], asked_us: int) -> bool:
+    """Say whether an incident was going on, had a node or a replica missing, or has a failure that is still on record."""
+    absences = (fact for fact in incident.troubles if fact.kind is FactKind.ABSENT)
+    if incident.lasts or (incident.end_us or 0) >= asked_us or any(fact.span[1] >= asked_us for fact in absences):
         return True
     if any(each.claim.over_us is None and _harms_service(each) for each in findings):
         return True

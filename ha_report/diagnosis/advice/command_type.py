@@ -31,6 +31,7 @@ _RESUMES = lazy_compile(
     r"|crm (?:node (?:online|ready)|resource (?:start|manage)) |pcs \w+ (?:unstandby|unmaintenance|enable|manage) "
     r"|(?:crm configure property|pcs property set) (?:maintenance-mode|stop-all-resources)=false"
 )
+_SETTLES_FENCING = lazy_compile(r"stonith_admin .*--(?:confirm|reboot|fence)\b|pcs stonith (?:confirm|fence) ")
 _PLACEHOLDER = lazy_compile(r"\{(\w+)(?:\|([^{}]*))?\}")
 _OPTIONAL_WORD = lazy_compile(r" \{(\w+)\|\}(?= |$)")
 _VALUE_MARKER = lazy_compile("\0(\\d+)\0")
@@ -99,6 +100,11 @@ class Command(str):
     def resumes(self) -> bool:
         """Whether it lets the cluster run a resource again, and repairs nothing."""
         return self.starts_node or bool(_RESUMES.match(self.text))
+
+    @property
+    def settles_fencing(self) -> bool:
+        """Whether it fences a node, or declares it to be off, so that the cluster can recover its resources."""
+        return bool(_SETTLES_FENCING.match(self.text))
 
     def on(self, node: str | None) -> Command:
         """Return the same command, to be run on `node`."""

@@ -98,5 +98,9 @@ def with_restoring_steps(data: ClusterData, finding: Finding) -> Finding:
         return finding._replace(restore=finding.remedy)
     has_node_down = any(is_node_up(data, node) is False for node in affected_nodes(data, finding))
     commands = (line for line in finding.remedy if isinstance(line, Command))
-    restore = (line for line in commands if (is_impaired and line.resumes) or (has_node_down and line.starts_node))
+    restore = (line for line in commands if (is_impaired and _lets_go_on(line)) or (has_node_down and line.starts_node))
     return finding._replace(restore=tuple(restore), restores_only_nodes=has_node_down and not is_impaired)
+
+
+def _lets_go_on(command: Command) -> bool:
+    return command.resumes or command.settles_fencing

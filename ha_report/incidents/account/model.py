@@ -109,13 +109,9 @@ class IncidentAccount(NamedTuple):
         return next(each for each in self.explained_links if each.link.role is LinkRole.FAULT)
 
     @property
-    def was_stranded(self) -> bool:
-        """Whether the service had nowhere to run, other than during a stop that a trigger asked for."""
-        if not self.course.obstacles:
-            return False
-        asked = {fact for link in self.links if link.role is LinkRole.TRIGGER for fact in link.statement.facts}
-        is_fault = self.fault.link.is_outage or self.fault.link.kind is FactKind.NO_QUORUM
-        return is_fault or not all(asked.issuperset(each.facts) for each in self.course.obstacles)
+    def has_trigger(self) -> bool:
+        """Whether a request or a change is known to have set it off."""
+        return any(link.role is LinkRole.TRIGGER for link in self.links)
 
     @property
     def later_causes(self) -> list[tuple[AccountLink, Finding]]:

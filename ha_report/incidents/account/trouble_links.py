@@ -159,6 +159,8 @@ def _fault_link(
             text = Phrase("{nodes} lost their connection to the ping target", nodes=listed(nodes))
     titled = finding.claim.facts[:1] if finding and first[0].kind in (FactKind.FAILED, FactKind.DAEMON_DIED) else ()
     alike = [facts for facts in signs if facts[0].kind is first[0].kind and facts[0].id in titled]
+    if graver and first[0].kind is FactKind.LINK_DOWN:  # the loss of contact says as much
+        text, graver = describe_start(graver[-1], None).text, []
     for facts in alike + graver[-1:]:
         text = Phrase.joined([Phrase("{sentence}.", sentence=text), describe_start(facts, time_formatter(data)).text])
     return link._replace(statement=link.statement._replace(text=text, facts=ids_of(*first, *onset, *repeats)))

@@ -7,8 +7,8 @@ from itertools import pairwise
 from benchmarks.field.causes import Label, judge
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.requested_window import AskedWindow
+from ha_report.content.answer.subject import Question
 from ha_report.content.build_report import build_report
-from ha_report.content.build_summary import Question
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.choice import chosen_incident
 from ha_report.placement.cib_at_time import latest_evaluation

@@ -2,8 +2,8 @@
 
 import pytest
 
+from ha_report.content.answer.subject import Question
 from ha_report.content.build_report import build_report
-from ha_report.content.build_summary import Question
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.times import microseconds

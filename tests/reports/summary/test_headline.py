@@ -146,12 +146,12 @@ def test_what_is_wanted_though_its_group_is_not_is_a_reason_to_take_care():
 @pytest.mark.parametrize("role", ["Started", "Slave", "Unpromoted", "Stop"])
 def test_what_is_stopped_and_was_not_told_to_be_is_a_reason_to_take_care(role):
     headline = verdict(with_target_roles(IP, stopped=["r_ip"], r_ip=role))
-    assert (headline.severity, headline.sentence) == ("error", "r_ip was not running")
+    assert (headline.severity, headline.sentence) == ("error", "r_ip was not running; the files do not show why")
 
 
 def test_of_two_that_are_stopped_only_the_one_nobody_disabled_is_amiss():
     headline = verdict(with_target_roles(IP, WEB, stopped=["r_ip", "r_web"], r_ip="Stopped"))
-    assert (headline.severity, headline.sentence) == ("error", "r_web was not running")
+    assert (headline.severity, headline.sentence) == ("error", "r_web was not running; the files do not show why")
 
 
 def test_what_is_disabled_and_failed_all_the_same_is_amiss():
@@ -167,7 +167,7 @@ def test_why_something_does_not_run_is_the_verdict_and_advice_on_it_is_not():
     )
     stopped = with_target_roles(IP, stopped=["r_ip"])
     assert verdict(stopped, barred, advice).sentence == "r_ip is barred"
-    assert verdict(stopped, advice).sentence == "r_ip was not running"
+    assert verdict(stopped, advice).sentence == "r_ip was not running; the files do not show why"
 
 
 def test_why_a_node_is_down_is_the_verdict():

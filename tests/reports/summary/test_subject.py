@@ -2,9 +2,10 @@
 
 import pytest
 
-from ha_report.content.build_summary import Question, build_summary
+from ha_report.content.answer.subject import Question
+from ha_report.content.build_summary import build_summary
 from ha_report.diagnosis.engine import findings_of
-from tests.support.timed_logs import CONTROLLER, MIDNIGHT, line, logs
+from tests.support.timed_logs import CONTROLLER, MIDNIGHT, at, line, logs
 
 END = 9000  # seconds
 CONFIGURATION = [
@@ -52,11 +53,11 @@ def status(stopped=(), on_record=(), properties=""):
 
 @pytest.fixture
 def answer(tmp_path):
-    def on(events, last_status, *, is_about_present=False):
+    def on(events, last_status, asked=None):
         starts = [result(10, name, "start") for name in ("web", "db", "fence")]
         log = [*starts, *sorted(events), line(END, f"{CONTROLLER} State transition S_TRANSITION_ENGINE -> S_IDLE")]
         with logs(tmp_path, {"messages": log, "crm_mon.xml": last_status, "crm.txt": CONFIGURATION}) as data:
-            question = Question(is_about_present=is_about_present)
+            question = Question(asked_us=asked and at(asked))
             return build_summary(data, findings_of(data), version="0", question=question).answer
 
     return on
@@ -95,7 +96,11 @@ def test_a_fence_device_that_is_still_broken_does_not_outrank_an_outage(answer):
 
 @pytest.mark.parametrize(("on_record", "expected"), [((), None), (["web"], "web"), (["web", "db"], "db")])
 def test_for_the_present_a_past_incident_counts_only_while_its_failure_is_on_record(answer, on_record, expected):
-    found = answer([*crash(1000, "web"), *crash(2000, "db")], status(on_record=on_record), is_about_present=True)
+    found = answer([*crash(1000, "web"), *crash(2000, "db")], status(on_record=on_record), asked=END)
     assert about(found) == expected
     assert found.headline.is_healthy is (expected is None)
     assert "Nothing failed" not in found.headline.sentence
+
+
+def test_an_incident_that_ends_while_status_reads_the_logs_is_still_told(answer):
+    assert about(answer(crash(2000, "db"), status(), asked=2005)) == "db"
