@@ -11,10 +11,9 @@ from ha_report.cluster.model.core import NodeState, Source
 from ha_report.cluster.nodes.node_differences import differences_of
 from ha_report.content.answer.build_answer import whole_answer
 from ha_report.content.answer.headline import finding_on_fault
+from ha_report.content.answer.subject import Question, choose_subject
 from ha_report.content.build_summary import (
     ANY_INCIDENT,
-    Question,
-    choose,
     group_failures,
     shown_findings,
     state_of,
@@ -163,9 +162,9 @@ def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) 
 def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, question: Question) -> Report:
     """Return the part of the report that both the written files and the terminal need."""
     state = state_of(data, findings)
-    if fault := finding_on_fault(data, choose(data, findings, state, question).subject):
+    if fault := finding_on_fault(data, choose_subject(data, findings, state, question).subject):
         findings = _with_evidence_on(data, findings, [fault])
-    answer = whole_answer(data, choose(data, findings, state, question), findings, state)
+    answer = whole_answer(data, choose_subject(data, findings, state, question), findings, state)
     summary = summary_of(data, shown_findings(data, findings, question), state, answer, version)
     summary.proofs = proofs_of(data, (*answer.findings, *summary.findings), answer.headline)
     failure_groups = group_failures(data.failed_operations)
