@@ -44,6 +44,11 @@ def split_at_crash(data: ClusterData, group: list[TroublePiece]) -> list[list[Tr
             earlier.append(piece)
         else:
             later.append(piece._replace(begin_us=max(piece.begin_us, crash_us)) if piece.outage else piece)
+    taken = {fact for piece in later for fact in piece.shared}
+    earlier = [
+        piece._replace(shared=[fact for fact in piece.shared if fact not in taken]) if piece.trouble else piece
+        for piece in earlier
+    ]
     return [earlier, sorted(later, key=lambda piece: (piece.begin_us, piece.trouble is None))]
 
 

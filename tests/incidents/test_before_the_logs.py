@@ -87,6 +87,6 @@ def test_an_excerpt_does_not_hide_what_a_status_lists(tmp_path):
 def test_a_recorded_failure_does_not_begin_the_incident_of_a_later_crash():
     with data_of(ROOT / "tests/data/machines/kernel-panic") as data:
         failure, crash = incidents_of(data)
-    assert [fact.kind for fact in failure.troubles] == [FactKind.FAILED]
+    assert [fact.kind for fact in failure.facts] == [FactKind.FAILED]
     assert (crash.troubles[0].kind, crash.lasts) == (FactKind.ABSENT, True)
     assert crash.begin == crash.troubles[0].begin
