@@ -26,6 +26,7 @@ class Label(NamedTuple):
     known: bool = True
     options: Sequence[str] = ()
     at: str = ""  # for people, like the cause
+    label: str = ""  # who labelled it
 
 
 def score(program: Program, case: Path) -> Verdict:
