@@ -11,8 +11,6 @@ from ha_report.facts.all_facts import fact_with_id, facts_during, facts_followin
 from ha_report.facts.effects import FENCING_RESULTS, INTENDED_DOWNTIME, TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
-from ha_report.history.absences import Onset
-from ha_report.history.model import PeriodCause
 from ha_report.history.time_bounds import Bounds, first_of, last_of, within
 from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.before_the_logs import is_before_logs, is_bygone, split_at_crash
@@ -105,7 +103,6 @@ def _groups(data: ClusterData) -> list[list[TroublePiece]]:
         *_links_by_retry(data, pieces),
         *_links_by_record(data, pieces),
         *_links_by_time(data, pieces),
-        *_links_by_common_loss(data, pieces),
     ]
     groups = grouped(positions, representatives(positions, links).get).values()
     firsts = representatives(positions, [*links, *_links_by_rebalancing(data, pieces, groups)])
@@ -172,21 +169,6 @@ def _links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
                 yield holders.setdefault(fact.follows, position), position
             elif fact.follows is None and (decision := decision_to_strand(data, fact)) and decision.aborts:
                 yield holders.setdefault(decision.aborts[0], position), position
-
-
-def _links_by_common_loss(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
-    """Link the outages on a node that went down to the nodes that it found missing when it was back."""
-    missing = [position for position, piece in enumerate(pieces) if piece.trouble and _was_never_seen(piece.trouble)]
-    for position, piece in enumerate(pieces if missing else ()):
-        first = piece.outage.facts[0] if piece.outage else None
-        if first is None or first.how != PeriodCause.LOST_NODE.value or first.follows is None:
-            continue
-        back_us = fact_with_id(data, first.follows).span[1]
-        yield from ((other, position) for other in missing if 0 <= pieces[other].begin_us - back_us <= SETTLED)
-
-
-def _was_never_seen(trouble: Fact) -> bool:
-    return trouble.kind is FactKind.ABSENT and trouble.how == Onset.UNKNOWN.value and not trouble.begin.earliest_us
 
 
 def _links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:

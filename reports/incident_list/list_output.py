@@ -11,7 +11,7 @@ from typing import NamedTuple
 from ha_report.history.time_bounds import Bounds, within
 from ha_report.times import TimeWord, local, utc
 from ha_report.translation import Phrase
-from ha_report.wording.times import length_text
+from ha_report.wording.times import for_how_long, length_text
 from reports.content.replication_data import GapEntry
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import iso_or_none, seconds_entry
@@ -192,7 +192,10 @@ def _gap_cells(gap: GapEntry, repaired_us: int | None, zone: tzinfo) -> tuple[st
 
 
 def _total_cells(row: ServiceAvailability, *, has_availability: bool) -> tuple[str, ...]:
-    lengths = (length_text(length) if any(length) else "" for length in (row.downtime, row.planned_downtime))
+    lengths = (
+        length_text(length) if any(length) and for_how_long(length) else ""
+        for length in (row.downtime, row.planned_downtime)
+    )
     lowest, highest = row.percent
     availability = _availability_text(lowest, highest) if has_availability and lowest is not None else ""
     return row.service, str(row.incidents), *lengths, availability
