@@ -101,7 +101,13 @@ def _other_troubles(data: ClusterData, choice: Choice, headline: Headline) -> tu
         return tuple(each for each in choice.considered if not each.claim.is_about_future)
     own = set(map(id, choice.subject.findings))
     causes = (finding for subject in choice.others for finding in _main_causes(data, subject))
-    return tuple({id(finding): finding for finding in causes if id(finding) not in own}.values())
+    new = (finding for finding in causes if id(finding) not in own and not _is_quoted_by(headline, finding))
+    return tuple({id(finding): finding for finding in new}.values())
+
+
+def _is_quoted_by(headline: Headline, finding: Finding) -> bool:
+    """Say whether a warning rests on a line that is already the proof of the headline."""
+    return finding.claim.is_live_warning and not set(finding.evidence).isdisjoint(headline.evidence)
 
 
 def _main_causes(data: ClusterData, subject: Subject) -> list[Finding]:

@@ -1,7 +1,7 @@
 """Merges the steps of an incident into one plan: protect the data, restore the service, fix the cause, verify."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain
+from itertools import chain, dropwhile
 from typing import NamedTuple
 
 from ha_report.results.finding import Finding, Topic
@@ -50,6 +50,8 @@ class _Remedy:
         while start and body[start - 1].kind == "restore":
             start -= 1
         self.preparing, self.restoring = body[:start], body[start:end]
+        if finding.claim.topic is Topic.LOST_NODE:  # the search for why it was lost can wait
+            self.preparing = list(dropwhile(lambda step: not step.commands, self.preparing))
 
     def of_kind(self, kind: str) -> list[PlannedStep]:
         return [step for step in self._steps if step.kind == kind]

@@ -14,6 +14,10 @@ _CONFIRM = lazy_compile(r"\b(?:stonith_admin (?:--confirm|-C)|pcs stonith confir
 _CLEAN_UP = lazy_compile(r"\b(?:crm_resource .*(?:--cleanup|-C)|(?:crm|pcs) resource cleanup)\b")
 _STOP = lazy_compile(r"\bsystemctl stop (?:pacemaker|corosync)(?![\w-])|\b(?:crm|pcs) cluster stop\b")
 _START = lazy_compile(r"\bsystemctl start (?:pacemaker|corosync)(?![\w-])|\b(?:crm|pcs) cluster start\b")
+_NETWORK_CHANGE = lazy_compile(
+    r"(?:\S*/)?(?:nft (?!list)|ip6?tables(?:-restore| -[DFP])|firewall-cmd --(?:add|reload)|ufw (?:allow|disable)|ifup "
+    r"|ip link set .*\bup\b|nmcli .*\bup\b)"
+)
 _CLUSTER_TOOL = lazy_compile(r"(?:crm|pcs|cibadmin|stonith_admin)")
 
 
@@ -63,6 +67,12 @@ def joining_command(data: ClusterData, absence: Fact) -> Fact | None:
     """Return the command on a node that started its cluster software again."""
     commands = _commands_before(data, absence.span[1], SETTLED, _START)
     return next((fact for fact in commands if fact.node == absence.node and order_of(fact) > order_of(absence)), None)
+
+
+def reconnecting_command(data: ClusterData, separation: Fact) -> Fact | None:
+    """Return the change to a firewall or a network card just before nodes saw each other again."""
+    commands = _commands_before(data, separation.span[1], SETTLED, _NETWORK_CHANGE) if separation.end else []
+    return next((fact for fact in commands if order_of(fact) > order_of(separation)), None)
 
 
 def _commands_before(data: ClusterData, time_us: int, reach_us: int, pattern: re.Pattern[str]) -> list[Fact]:

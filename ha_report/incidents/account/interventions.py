@@ -17,6 +17,7 @@ from ha_report.incidents.account.commands import (
     is_cluster_command,
     joining_command,
     leaving_command,
+    reconnecting_command,
 )
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of
 from ha_report.incidents.account.responses import run_after
@@ -30,6 +31,7 @@ from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 from ha_report.wording.statements import describe_start, group_similar, statement_of
 
+_SEPARATIONS = (FactKind.LINK_DOWN, FactKind.SPLIT, FactKind.ABSENT)
 _MAX_TRIGGERS, _MAX_CHANGES, _MAX_CLEAN_UPS = 2, 3, 2  # the latest of each
 
 
@@ -151,6 +153,9 @@ def repair_links(data: ClusterData, incident: Incident, course: RecoveryCourse) 
     for obstacle in (fact_with_id(data, statement.facts[0]) for statement in course.obstacles):
         if obstacle.kind is FactKind.ABSENT and (command := joining_command(data, obstacle)):
             yield _action_link(data, LinkRole.REPAIR, [command])
+    separations = (fact for fact in incident.troubles if fact.kind in _SEPARATIONS)
+    for command in dict.fromkeys(filter(None, (reconnecting_command(data, fact) for fact in separations))):
+        yield _action_link(data, LinkRole.REPAIR, [command])._replace(tie=Tie.TIME)
     yield from _clean_up_links(data, incident, ending)
 
 
