@@ -86,6 +86,7 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
     """Shorten an account to its fault, and the first setback that has a cause of its own."""
     fault = account.fault.finding
     later = (finding for link, finding in account.later_causes if link.role is not LinkRole.AFTERMATH)
+    later = (each for each in later if fault is None or (each.rule, each.node) != (fault.rule, fault.node))
     setback = next(filter(_gives_reason, later), None)
     title = fault.title if fault else opening_statement(account).text
     return _entry(data, incident, account, title)._replace(

@@ -177,5 +177,6 @@ def can_explain(finding: Finding, trouble: Fact) -> bool:
 
 
 def cause_key(finding: Finding) -> tuple[str | None, ...]:
-    """Return a key that is the same for findings with the same cause."""
-    return finding.resource, finding.claim.faulty or finding.symptom or finding.rule
+    """Return a key that is the same for findings with the same cause.  A symptom that only leads to a quotation is none."""
+    symptom = None if finding.basis is Basis.QUOTED else finding.symptom
+    return finding.resource, finding.claim.faulty or symptom or finding.rule
