@@ -7,7 +7,6 @@ from ha_report.incidents.account.model import AccountLink
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from ha_report.wording.times import TimeFormatter, is_vague, when_phrase
-from reports.findings.labelled_parts import short_title
 from reports.summary.summary_data import Summary
 from reports.text.formatting import common_day
 
@@ -38,7 +37,7 @@ def event_rows(summary: Summary) -> list[AccountRow]:
     for link in summary.answer.events:
         row = account_row(link, clock)
         time = row.time or (Phrase("now") if link.holds else "")
-        rows.append(row._replace(time=time, text=short_title(link.title) if link.title else row.text))
+        rows.append(row._replace(time=time, text=link.title or row.text))
     return rows
 
 

@@ -31,6 +31,12 @@ def explains_state(data, report):
     return bool(down.intersection(first.claim.outages)) or not (is_cause_known or first.claim.over_us)
 
 
+def answer_explains_outages(data, report):
+    down = {name for each in report.state.outages if each.trouble == "down" for name in primitives_in(data, each.name)}
+    explained = {name for finding in report.findings for name in finding.claim.outages}
+    return down & explained <= {name for finding in report.answer.findings for name in finding.claim.outages}
+
+
 def report_data(case):
     if case.data is None:
         return None
@@ -48,6 +54,8 @@ def report_data(case):
 @each_case(LABELLED)
 def test_a_case_is_right_unless_it_is_a_known_miss(case):
     if case.data:
-        assert case.report.headline.finding in (None, *case.report.findings[:1])
+        assert answer_explains_outages(case.data, case.report), (
+            "a service is down, and the answer omits the known cause"
+        )
         assert explains_state(case.data, case.report), "the first finding does not explain the first state line"
     check_verdict(case.name.removeprefix("field/"), judge(Label(**label_of(case.name)), report_data(case)))
