@@ -1,4 +1,4 @@
-"""How fast `status` is on a node: beside `cibadmin | show` when all is well, and beside `collect` after a failed start.
+"""How fast `status` is on a node: its first line beside `cibadmin | show`, and its whole answer beside `collect`.
 
     python -m benchmarks.status [--rounds N]
 
@@ -9,11 +9,11 @@ import argparse
 import json
 import statistics
 import sys
-import time
 
 from tests.lab import live
 
 STATUS = "ha-report status"
+FROM_CIB = "cibadmin --query | ha-report show -"
 
 
 def run(lab: live.Lab, command: str) -> str:
@@ -21,16 +21,27 @@ def run(lab: live.Lab, command: str) -> str:
     return lab("exec", "node01", "sh", "-c", command)
 
 
-def compare(lab: live.Lab, other: str, rounds: int, bar: float) -> None:
-    """Print the median times of `status` and another command, taken in turns after a round that compiles the modules."""
-    seconds: dict[str, list[float]] = {STATUS: [], other: []}
-    for _ in range(rounds + 1):
-        for command, times in seconds.items():
-            began = time.perf_counter()
-            run(lab, f"unset PYTHONDONTWRITEBYTECODE; {command}")
-            times.append(time.perf_counter() - began)
-    ours, theirs = (statistics.median(times[1:]) for times in seconds.values())
-    print(f"status {ours:.2f} s, `{other}` {theirs:.2f} s: {ours / theirs:.2f} (bar {bar:.2f})", flush=True)
+def seconds_of(lab: live.Lab, command: str, *, first_line: bool) -> float:
+    """Return how long a command takes on the first node until it ends, or until it has printed a line."""
+    clock = "date +%s.%N"
+    reader = f"read -r line && {clock}; cat >/dev/null" if first_line else f"cat >/dev/null; {clock}"
+    begin, end = run(lab, f"unset PYTHONDONTWRITEBYTECODE; {clock}; {command} | {{ {reader}; }}").split()
+    return float(end) - float(begin)
+
+
+def compare(lab: live.Lab, other: str, rounds: int, bar: float, *, first_line: bool = False) -> bool:
+    """Print the median times of `status` and another command, taken in turns after a round that compiles the modules.
+
+    Return whether their ratio is within the bar.
+    """
+    pairs = [
+        (seconds_of(lab, STATUS, first_line=first_line), seconds_of(lab, other, first_line=False))
+        for _ in range(rounds + 1)
+    ]
+    ours, theirs = map(statistics.median, zip(*pairs[1:], strict=True))
+    what = "the first line of status" if first_line else "status"
+    print(f"{what} {ours:.2f} s, `{other}` {theirs:.2f} s: {ours / theirs:.2f} (bar {bar:.2f})", flush=True)
+    return ours / theirs <= bar
 
 
 def headline(lab: live.Lab, command: str) -> str:
@@ -47,13 +58,16 @@ def main() -> None:
         lab.install_on("node01")
         run(lab, "crm -F configure primitive idle ocf:pacemaker:Dummy op monitor interval=60s")
         lab("wait", 60)
-        compare(lab, "cibadmin --query | ha-report show -", rounds, 1.5)
+        met = [compare(lab, FROM_CIB, rounds, 1.3, first_line=True)]
         lab("fail", "nic-none-one")
-        compare(lab, "ha-report collect --force /root/bundle", rounds, 0.7)
+        met.append(compare(lab, FROM_CIB, rounds, 1.3, first_line=True))
+        met.append(compare(lab, "ha-report collect --force /root/bundle", rounds, 0.7))
         headlines = {headline(lab, STATUS), headline(lab, "ha-report show /root/bundle")}
     if len(headlines) > 1:
         sys.exit(f"The headlines differ: {headlines}")
     print(f"Both say: {headlines.pop()}")
+    if not all(met):
+        sys.exit("A bar was missed.")
 
 
 if __name__ == "__main__":

@@ -15,6 +15,7 @@ from ha_report.facts.of_failures import last_failure
 from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us, unanswered_start_us
 from ha_report.facts.runs_before_logs import with_run_before_logs
+from ha_report.facts.unseen_before_loss import split_at_loss
 from ha_report.history.absences import Onset
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.final_status import last_status
@@ -44,9 +45,8 @@ def outages(data: ClusterData, kind: FactKind) -> list[Fact]:
 @per_cluster
 def _outages_by_kind(data: ClusterData) -> dict[FactKind, list[Fact]]:
     names = dict.fromkeys([*history_of(data).periods, *(base_name(row.id) for row in data.resources)])
-    parts = [
-        part for name in names for fact in _outages_of(data, name) for part in _split_at_killed_starts(data, name, fact)
-    ]
+    facts = ((name, part) for name in names for fact in _outages_of(data, name) for part in split_at_loss(data, fact))
+    parts = [part for name, fact in facts for part in _split_at_killed_starts(data, name, fact)]
     return {
         kind: sorted_with_ids(fact for fact in parts if fact.kind is kind) for kind in (FactKind.DOWN, FactKind.UNSEEN)
     }

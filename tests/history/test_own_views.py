@@ -101,3 +101,15 @@ def test_a_service_is_in_doubt_until_its_monitor_could_have_timed_out_again(read
 def test_an_outage_reaches_back_only_as_far_as_the_timeout_in_the_result(read):
     (outage,) = facts_of(read(files={"red/messages": controller(4000, "red", TIMED_OUT)}), FactKind.UNSEEN)
     assert seconds(outage.begin.earliest_us) == 4000 - 30 - 10 - 1
+
+
+def test_a_service_on_a_lost_node_without_a_log_is_in_doubt_since_the_loss_and_not_since_its_start(read):
+    started = controller(10, "red", "Action web_start_0 (7) confirmed on blue (rc=0)")
+    restart = stop(20, "db") + stack_started(100, "red") + back(102, "blue") + start(110, "db")
+    shown = status(
+        row("web", "Started blue (UNCLEAN)"), second=3010, nodes="Online: [ red ]\nNode blue: UNCLEAN (offline)"
+    )
+    log = start(0, "db") + started + restart + lost(3000, "blue") + result(3010, "monitor", resource="db")
+    (outage,) = present_state(read(files={"red/messages": log, "red/crm_mon.txt": shown})).outages
+    assert (outage.name, outage.trouble) == ("web", "unsure")
+    assert 2900 < seconds(outage.since_us) <= 3000

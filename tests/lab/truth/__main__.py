@@ -62,13 +62,13 @@ def record_command(out: Path, seeds: tuple[str, ...], jobs: int, *, judges: bool
     sys.exit(0 if is_true else 1)
 
 
-def report_on(runs: list[Path], forms: list[Form], *, verbose: bool = False) -> bool:
+def report_on(runs: list[Path], forms: list[Form], *, verbose: bool = False, status_only: bool = False) -> bool:
     """Print what is wrong with the facts of some runs, and a count.  Return whether none is false or missing."""
-    from tests.lab.truth.trial import all_verdicts  # noqa: PLC0415 - the recorders need not load ha-report
+    from tests.lab.truth.trial import all_verdicts, verdicts_on_status  # noqa: PLC0415 - the recorders need not load ha-report
 
     counts, failed = Counter[Grade](), set()
     for run in runs:
-        for form, verdict in all_verdicts(run, forms):
+        for form, verdict in verdicts_on_status(run) if status_only else all_verdicts(run, forms):
             counts[verdict.grade] += 1
             failed |= {run} if verdict.is_failure else set()
             if verbose or verdict.is_failure or verdict.grade is Grade.WIDE:
@@ -82,12 +82,14 @@ def report_on(runs: list[Path], forms: list[Form], *, verbose: bool = False) -> 
 @RUNS
 @click.option("--form", "forms", multiple=True, type=click.Choice([form.value for form in Form]), help="[default: all]")
 @click.option("--verbose", is_flag=True, help="Print the true and the undecided facts, too.")
-def judge_command(runs: tuple[Path, ...], forms: tuple[str, ...], *, verbose: bool) -> None:
+@click.option("--status-only", is_flag=True, help="Judge only the answers of `status` in a history.")
+def judge_command(runs: tuple[Path, ...], forms: tuple[str, ...], *, verbose: bool, status_only: bool) -> None:
     """Print each false, missing or wide fact of RUNS, with what the recording says.  Times are UTC."""
     for run in runs:
         if not (run / BUNDLE).is_file():
             raise click.UsageError(f"{run} is no run: it has no {BUNDLE}.")
-    sys.exit(0 if report_on(list(runs), [*map(Form, forms)] or list(Form), verbose=verbose) else 1)
+    chosen = [*map(Form, forms)] or list(Form)
+    sys.exit(0 if report_on(list(runs), chosen, verbose=verbose, status_only=status_only) else 1)
 
 
 @main.command("store")

@@ -5,9 +5,10 @@ import pytest
 from tests.lab.truth.forms import Form, unpack
 from tests.lab.truth.judge import judge
 from tests.lab.truth.plan import FIRST_HISTORY, HISTORY, STORIES
+from tests.lab.truth.questions import Occasion, notes_of, questions_of
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.store import STORED
-from tests.lab.truth.trial import told_of, verdicts_on, verdicts_on_accounts
+from tests.lab.truth.trial import told_of, verdicts_on, verdicts_on_accounts, verdicts_on_status
 from tests.support.long_cases import first_is_quick
 
 pytestmark = [pytest.mark.cases, pytest.mark.bulk]
@@ -47,3 +48,10 @@ def test_the_accounts_tell_what_was_done_in_every_form(run):
     assert {form for form, _ in verdicts} >= {"whole", "logs", "syslog", "seconds", "skewed", "rotated", "node01"}
     failures = [f"{form}: {verdict}" for form, verdict in verdicts if verdict.is_failure]
     assert failures == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("run", filter(questions_of, HISTORIES), ids=lambda run: run.name)
+def test_status_tells_the_present_on_every_occasion(run):
+    assert {Occasion(notes_of(question)["occasion"]) for question in questions_of(run)} == set(Occasion)
+    assert [f"{name}: {verdict}" for name, verdict in verdicts_on_status(run) if verdict.is_failure] == []
