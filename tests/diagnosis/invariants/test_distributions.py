@@ -13,7 +13,7 @@ from ha_report.knowledge.confidence import rank_of
 from tests.diagnosis.invariants.distributions import DISTRIBUTIONS, reworded, rewrite
 from tests.diagnosis.invariants.other_zones import in_zone
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES
-from tests.incidents.agreement import SLACK_S, disagreement, is_vague, listing_of
+from tests.incidents.agreement import disagreement, is_vague, listing_of
 from tests.support.all_cases import Diagnosed, case_parameter
 from tests.support.cluster_data import data_of, set_date, unpack_archives
 from tests.support.known_failures import listed_in
@@ -22,6 +22,8 @@ from tests.support.parts import checksum, sample_of
 KNOWN = listed_in("known_distribution_differences.txt")
 # The abbreviation of the first is ambiguous, and its offset is no whole hour.
 ZONES = ZoneInfo("Asia/Kolkata"), ZoneInfo("America/Los_Angeles")
+# A finding's time can be the lower bound of an outage, which may widen.  The bounds are compared with the incidents.
+TIME_SLACK = timedelta(minutes=1)
 JOB = re.compile(r'(?:after|while) (?:\S+\.service|"[^"]+") (?:started|was running)')
 
 
@@ -42,7 +44,7 @@ def subject(finding):
 
 
 def is_same(before, after):
-    is_at_same_time = not (before.time and after.time) or abs(before.time - after.time) <= timedelta(seconds=SLACK_S)
+    is_at_same_time = not (before.time and after.time) or abs(before.time - after.time) <= TIME_SLACK
     kinds = [(each.rule, each.symptom, each.severity, subject(each)) for each in (before, after)]
     return kinds[0] == kinds[1] and is_at_same_time and rank_of(after.confidence) >= rank_of(before.confidence)
 
