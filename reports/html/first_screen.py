@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, main_links
-from ha_report.results.finding import Aspect
+from ha_report.results.finding import Aspect, Part
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import MOST_CLUES, with_clues
 from reports.findings.labelled_parts import LabelledParts, parts_not_in_account, parts_not_in_proof
@@ -54,9 +54,10 @@ class FirstScreen(NamedTuple):
 def first_screen(report: Report) -> FirstScreen:
     """Return the layout of a report's answer."""
     entry = report.main_incident
-    first, folded = _explanation(report)
+    events = main_links(report.answer.events, MAX_CARDS)
+    first, folded = _explanation(report, events)
     bar = outage_bar(entry, report.answer) if entry else None
-    return FirstScreen(_cards(report), bar, first, folded)
+    return FirstScreen(_cards(report, events), bar, first, folded)
 
 
 def banner_of(answer: Answer) -> Banner:
@@ -68,12 +69,11 @@ def banner_of(answer: Answer) -> Banner:
     return Banner(tone, main, [*answer.risk_lines, *(line for line in answer.state_lines if not line.label)])
 
 
-def _cards(report: Report) -> list[EventCard]:
-    events = report.answer.events
-    shown = set(map(id, main_links(events, MAX_CARDS)))
+def _cards(report: Report, events: Sequence[AccountLink]) -> list[EventCard]:
+    shown = set(map(id, events))
     return [
         EventCard(row.time, row.text, _tone_of(link, report.answer), next(iter(link.statement.sources), None))
-        for link, row in zip(events, event_rows(report), strict=True)
+        for link, row in zip(report.answer.events, event_rows(report), strict=True)
         if id(link) in shown
     ]
 
@@ -84,19 +84,26 @@ def _tone_of(link: AccountLink, answer: Answer) -> str:
     return "bare" if is_bare else _CARD_TONES.get(link.role, "plain")
 
 
-def _explanation(report: Report) -> tuple[list[LabelledParts], list[LabelledParts]]:
+def _explanation(report: Report, events: Sequence[AccountLink]) -> tuple[list[LabelledParts], list[LabelledParts]]:
     """Return the cause with the best clues, and all else that is known of the headline."""
-    headline, events = report.headline, report.answer.events
+    headline = report.headline
     own, deciding = parts_not_in_proof(headline, report), report.proof(headline.evidence).deciding
     best, whole = (
         parts_not_in_account(with_clues(own, headline.finding, most, deciding), events)
         for most in (FIRST_CLUES, MOST_CLUES)
     )
     first = [group for group in best if group.aspect in _FIRST_ASPECTS or not events]
-    return first, _without(whole, first)
+    first = _without(first, _changes_among(first, events))
+    return first, _without(whole, [part for group in first for part in group.parts])
 
 
-def _without(groups: Sequence[LabelledParts], shown: Sequence[LabelledParts]) -> list[LabelledParts]:
-    told = [part for group in shown for part in group.parts]
+def _changes_among(groups: Sequence[LabelledParts], events: Sequence[AccountLink]) -> list[Part]:
+    """Return the changes that cite the line of an event, such as the command that set the incident off."""
+    lines = {source for link in events for source in link.statement.sources}
+    changes = (part for group in groups if group.aspect is Aspect.CHANGED for part in group.parts)
+    return [part for part in changes if any((line.file, line.line) in lines for line in part.proof[:1])]
+
+
+def _without(groups: Sequence[LabelledParts], told: Sequence[Part]) -> list[LabelledParts]:
     rest = (group._replace(parts=tuple(part for part in group.parts if part not in told)) for group in groups)
     return [group for group in rest if group.parts]

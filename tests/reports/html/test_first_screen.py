@@ -8,7 +8,9 @@ from reports.html.page import render
 from reports.incident_list.account_rows import event_rows
 from reports.summary.answer_data import Sequel, StateLine
 from tests.reports.html.page_text import of_class, text_lines, tree_of
-from tests.support.all_cases import each_case
+from tests.support.all_cases import Diagnosed, each_case
+from tests.support.cluster_data import data_of
+from tests.support.paths import ROOT
 
 OBSTRUCTED = "field/live/cli-ban-then-node-dies"
 HEALTHY = "field/live/control-healthy-switchover"
@@ -93,3 +95,14 @@ def test_no_part_of_the_explanation_is_both_shown_and_folded(case):
     parts = [part for group in (*screen.explanation, *screen.folded_explanation) for part in group.parts]
     assert parts
     assert [parts.count(part) for part in parts] == [1] * len(parts)
+
+
+def test_a_command_that_has_a_card_is_not_repeated_beside_the_steps():
+    path = ROOT / "tests/data/ski_resort/06-disk-full-ban/in"
+    with data_of(path) as data:
+        report = Diagnosed(path, data).report
+
+    def mentions(screen):
+        return ["vreni ran" in each.text for each in (*screen.cards, *screen.explanation)].count(True)
+
+    assert mentions(first_screen(report)) == mentions(first_screen(with_answer(report, events=()))) == 1

@@ -13,7 +13,7 @@ from ha_report.content.postmortem.build_postmortem import postmortem_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.results.finding import Aspect, Basis, Claim, Part
 from ha_report.wording.times import for_how_long
-from reports.incident_list.account_rows import MAX_LINKS, ROLE_NAMES
+from reports.incident_list.account_rows import MAX_LINKS
 from reports.incident_list.entry_texts import phase_texts
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
@@ -95,7 +95,7 @@ def test_what_only_people_know_is_left_as_marked_gaps(sections):
 def test_events_have_no_roles_and_only_the_longest_phase_is_told():
     report = report_of(demo.path("morning"))
     text, phases = render(report), phase_texts(report.main_incident.course)
-    assert not [role for role in ROLE_NAMES.values() if role in text]
+    assert not [role for role in ("Trigger", "Fault", "Response", "Obstacle", "Repair", "Aftermath") if role in text]
     assert len(phases) > 1
     assert len([phase for phase in phases if phase in text]) == 1
     assert "Why so long: 2.5 min with nowhere to run. An administrator banned g_shop from node02" in text
