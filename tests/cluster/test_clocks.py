@@ -115,13 +115,14 @@ def test_a_clock_that_is_far_off_is_named_and_changes_no_downtime(morning, node,
         assert instant(data.window_us[0]).year == 2026
 
 
-def test_a_clock_that_stood_still_while_its_node_was_off_is_not_corrected(morning):
+@pytest.mark.parametrize(("node", "seconds"), [("node02", 1200), ("node01", -1200), ("node01", -1_798_400_000)])
+def test_a_clock_that_is_far_off_only_in_a_part_of_its_log_is_named_but_not_corrected(morning, node, seconds):
     for log in morning.glob("*/pacemaker.log"):
         log.unlink()
-    shift_journal(morning / "node02" / "journal.log", 1200, since="2026-12-28T13:53:00")
+    shift_journal(morning / node / "journal.log", seconds, since="2026-12-28T13:52:40")
     with data_of(morning) as data:
         assert not data.clock_shifts
-        assert "differed by 20 min" in data.caveats[-1]
+        assert "differed by" in data.caveats[-1]
 
 
 def test_a_skew_that_began_with_a_boot_is_named_but_not_corrected(morning):

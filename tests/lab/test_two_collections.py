@@ -15,6 +15,7 @@ SLOW_AWK = """#!/bin/sh
 case "$*" in *is_secret*) if mkdir /run/held 2>/dev/null; then until [ -e /run/go ]; do sleep 1; done; fi ;; esac
 exec /usr/bin/awk "$@"
 """
+AUTOMATIC = "$(cat /var/lib/ha-report/gathering)"  # its process, which is paused so that it outlasts `collect`
 
 
 def wait_for(lab, condition):
@@ -42,8 +43,9 @@ def test_collect_during_an_automatic_collection_gives_a_sound_bundle(tmp_path):
         wait_for(lab, "systemctl -q is-active shop")
         lab("exec", "node01", "systemctl", "kill", "--signal", "KILL", "shop")
         wait_for(lab, "test -d /run/held")
+        lab("exec", "node01", "sh", "-c", f"kill -STOP {AUTOMATIC}")
         done = lab.collect("--from-node", "node01", "--no-compress", tmp_path / "bundle")
-        lab("exec", "node01", "touch", "/run/go")
+        lab("exec", "node01", "sh", "-c", f"touch /run/go; kill -CONT {AUTOMATIC}")
         wait_for(lab, "ha-report watch list | grep -q ^/var/lib/ha-report")
     assert done.returncode == 0, done.stderr
     documents = [*tmp_path.glob("bundle/*/*.xml"), *tmp_path.glob("bundle/*/pengine/*.bz2")]

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import known_times, untimed_first
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, ONE_MOMENT, ROUNDING
 from ha_report.times import SECOND
 
 _SHARED_KINDS = frozenset({"membership", "cib-diff", "fail-count", "fencing-result"})
@@ -110,6 +110,8 @@ def _may_have_changed(events: Sequence[Event], node: str, sampled: tuple[int, in
     """Say whether a node also worked beyond a restart or a step of its clock, where no sample reaches."""
     first_us, last_us = sampled
     own = [event for event in events if event.writer == node]
+    if abs(behind_us) > LARGE_CLOCK_SKEW and _may_have_jumped(own, sampled, abs(behind_us) // 2):
+        return True
     work = sorted(known_times(event for event in own if event.kind in _AT_WORK))
     losses = sorted(time_us - behind_us for time_us in known_times(_losses_of(node, events)))
     begin_us, end_us = min(work, default=first_us), max(work, default=last_us)
@@ -122,6 +124,17 @@ def _may_have_changed(events: Sequence[Event], node: str, sampled: tuple[int, in
             is_restart = change.kind != "clock-stepped"
             if not (is_restart and _kept_its_skew(work, losses, change.time_us, behind_us)):
                 return True
+    return False
+
+
+def _may_have_jumped(own: Sequence[Event], sampled: tuple[int, int], size_us: int) -> bool:
+    """Say whether the times of a node's log go back by `size_us`, or forward by as much where no sample reaches."""
+    first_us, last_us = sampled
+    lines = sorted((event.file, event.line, event.time_us) for event in own if event.time_us is not None)
+    for (file, _, before_us), (next_file, _, after_us) in pairwise(lines):
+        is_unsampled = before_us < first_us or after_us > last_us
+        if file == next_file and (before_us - after_us > size_us or (is_unsampled and after_us - before_us > size_us)):
+            return True
     return False
 
 
