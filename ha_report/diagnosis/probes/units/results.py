@@ -266,7 +266,8 @@ def slow_stop_fault(service: UnitInquiry) -> Fault | None:
     setting = service.untried_setting("ExecStop", "KillSignal", "KillMode", "TimeoutStopSec", "TimeoutSec")
     faulty_setting = setting if setting and not setting.name.startswith("Timeout") else None
     if faulty_setting is None and evidence_on(inquiry.data, inquiry.trouble).stated_wait:
-        return None  # the timeouts are only how it ended
+        command = service.unit.get("ExecStop")  # the timeouts are only how it ended, but this shows what was waiting
+        return service.fault(CERTAIN, "", command, (), [], UNIT_RUN_FAULT) if command else None
     longer = set_timeout(
         inquiry.data,
         resource.id,

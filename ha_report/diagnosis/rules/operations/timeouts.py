@@ -101,7 +101,8 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         remedy += _search_steps(data, trouble)
     if needs_time and not is_raised:
         remedy += timeout_steps
-    if not (needs_time or has_given_up(data, trouble)):
+    has_said_why = has_given_up(data, trouble) or evidence_on_failure(data, first).stated_wait is not None
+    if not (needs_time or has_said_why):
         remedy += recorder_steps(data)
     remedy += cleanup_steps(data, failures)
     verify: tuple[str, ...] = ()
