@@ -6,7 +6,7 @@ from click.testing import CliRunner
 
 from ha_report import demo
 from ha_report.commands.main import main
-from reports.html.account_picture import picture_of
+from reports.html.outage_bar import outage_bar
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import report_of
 from tests.support.all_cases import each_case
@@ -104,12 +104,12 @@ def test_the_loss_of_a_second_node_is_a_link_of_its_own():
     assert roles_and_kinds(incident)[:2] == [("fault", "absent")] * 2
 
 
-def test_the_picture_ends_as_the_service_does():
+def test_the_bar_ends_as_the_service_does():
     back, down = (report_of(LIVE / case / "in") for case in ("fence-map-swapped", "health-red"))
-    assert picture_of(back, back.main_incident, back.answer).bar.state == "over"
-    assert picture_of(down, down.main_incident, down.answer).boxes[-1].link.is_outage
+    assert outage_bar(back.main_incident, back.answer).state == "over"
+    assert outage_bar(down.main_incident, down.answer).state == "down"
 
 
 @each_case(["field/faults/list-fence-history-merged"])
 def test_incidents_of_other_days_have_their_dates(case):
-    assert "2025-03-10 15:00:00" in run("show", case.folder).partition("Other incidents")[2]
+    assert "2025-03-10 15:00:00" in run("show", "--all", case.folder).partition("Other incidents")[2]

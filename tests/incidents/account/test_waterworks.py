@@ -4,12 +4,12 @@ import tarfile
 
 import pytest
 
-from ha_report.content.answer.headline import overlooked_incident
+from ha_report.content.answer.subject import Question, choose_subject
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.present_state import present_state
+from ha_report.results.finding import Finding
 from reports.postmortem.as_markdown import render
-from reports.summary.answer_data import Headline
 from tests.reports.postmortem.web_cluster import report_of
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
@@ -30,10 +30,10 @@ def test_an_outage_in_which_nothing_failed_is_the_headline():
     assert "cause not known" not in render(report)
 
 
-def test_a_doubt_without_a_finding_does_not_hide_that_outage():
+def test_a_lesser_doubt_does_not_hide_that_outage():
     with data_of(ROOT / "tests/data/waterworks/08-quorum-two-admins/in") as data:
-        doubt = Headline("An old fail count remains", "warning", None, None, None)
-        assert overlooked_incident(data, doubt, present_state(data)).number == 1
+        doubt = Finding(severity="warning", title="An old fail count remains")
+        assert choose_subject(data, [doubt], present_state(data), Question()).subject.incident.number == 1
 
 
 def report_on_journals(folder, keeps, nodes=("node01", "node02", "node03")):
