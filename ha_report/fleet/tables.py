@@ -26,7 +26,7 @@ class BundleRow(NamedTuple):
     errors: Annotated[int, "findings of severity error"]
     warnings: Annotated[int, "findings of severity warning"]
     downtime_s: Annotated[float | None, "seconds that resources ran nowhere, added up over all resources"]
-    verdict: Annotated[Text, "title of the first finding: the root cause"]
+    verdict: Annotated[Text, "title of the first finding: what is wrong now, or else the latest error"]
     verdict_rule: Annotated[Text, "rule of the first finding"]
     features: Annotated[tuple[str, ...], "signature of the failure: what failed and how, without names and numbers"]
     events: Annotated[int, "events in the logs"]

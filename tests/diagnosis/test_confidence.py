@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from ha_report.content.answer.headline import finding_verdict
+from ha_report.content.answer.headline import headline_on
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from tests.support.all_cases import each_case
@@ -37,7 +37,7 @@ def test_a_deciding_line_that_no_fact_confirms_is_no_cause(tmp_path, reason):
         f" Result of start operation for books on node01: error ({reason})\n"
     )
     finding = diagnosed(tmp_path)[0]
-    assert (finding.confidence, finding_verdict(finding).confidence) == ("likely", None)
+    assert (finding.confidence, headline_on(finding).confidence) == ("likely", None)
 
 
 def test_no_row_is_certain_that_leaves_its_cause_open():

@@ -28,14 +28,19 @@ def finding_on_fault(data: ClusterData, subject: Subject) -> Finding | None:
 def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
     """Return the headline of a subject; None if there is no subject."""
     if finding := finding_on_fault(data, subject):
-        confidence = None if finding.claim.lacks_cause else finding.confidence
-        return Headline(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
+        return headline_on(finding)
     if subject.incident is None:
         return None
     account = account_of(data, subject.incident, (), course_of(data, subject.incident))
     opening = opening_statement(account)
     is_bare_outage = account.fault.link.is_outage and not account.course.obstacles  # its source is a whole status
     return Headline(opening.text, "error", None, None, None, () if is_bare_outage else quotes(data, opening.sources))
+
+
+def headline_on(finding: Finding) -> Headline:
+    """Return a finding as a headline."""
+    confidence = None if finding.claim.lacks_cause else finding.confidence
+    return Headline(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
 
 
 def opening_statement(account: IncidentAccount) -> Statement:

@@ -1,6 +1,6 @@
 """Merges the steps of an incident into one plan: protect the data, restore the service, fix the cause, verify."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import chain, dropwhile
 from typing import NamedTuple
 
@@ -21,10 +21,11 @@ class AccountSteps(NamedTuple):
 def plan_of(own: Sequence[Finding], others: Sequence[Finding], extra: AccountSteps) -> tuple[PlannedStep, ...]:
     """Return each step once.  `own` are the incident's findings, the fault first; `others` only restore their services."""
     saving, undoing, preventing = extra
-    remedies = [_Remedy(finding) for finding in own]
-    further = [_Remedy(finding) for finding in others]
-    ways_back = [*_way_back(remedies, undoing), *chain.from_iterable(_way_back([each], ()) for each in further)]
-    unresolved_first = sorted(remedies[:_MAX_FINDINGS_TO_FIX], key=lambda each: each.finding.claim.over_us is not None)
+    releases = {command for finding in (*own, *others) for command in finding.restore if _is_release(command)}
+    remedies, further = ([_Remedy(finding, releases) for finding in findings] for findings in (own, others))
+    other_ways = chain.from_iterable(_way_back([each], ()) for each in further)
+    ways_back = _with_releases_last([*_way_back(remedies, undoing), *other_ways])
+    unresolved_first = sorted(remedies[:_MAX_FINDINGS_TO_FIX], key=lambda each: _lack_of_urgency(each.finding))
     fixes = _with_releases_last([step for each in unresolved_first for step in each.of_kind("fix")])
     checks = chain.from_iterable(
         each.of_kind("verify") for each in sorted(remedies, key=lambda each: not each.restoring)
@@ -41,7 +42,10 @@ def restores_service(finding: Finding) -> bool:
 class _Remedy:
     """The steps of one finding, split where the service is back."""
 
-    def __init__(self, finding: Finding) -> None:
+    def __init__(self, finding: Finding, releases: Collection[str]) -> None:
+        """If a trouble that is not over ends with one of the `releases` of another, its repair must come first, too."""
+        if finding.claim.over_us is None and not finding.restore:
+            finding = finding._replace(restore=tuple(line for line in finding.remedy if line in releases))
         self.finding = finding
         self._steps = planned_steps(finding)
         body = [step for step in self._steps if step.kind in ("restore", "fix")]
@@ -95,10 +99,10 @@ def _removal_of_causes(remedies: Sequence[_Remedy], restoring: Sequence[Finding]
 
 def _with_releases_last(steps: Sequence[PlannedStep]) -> Iterator[PlannedStep]:
     """Drop a clean-up or the like that comes again later, as it relies on the steps in between."""
+    last_uses = {command: index for index, step in enumerate(steps) for command in step.commands}
     for index, step in enumerate(steps):
-        later = {command for each in steps[index + 1 :] for command in each.commands}
-        only_releases = bool(step.commands) and all(getattr(command, "resumes", False) for command in step.commands)
-        if not (only_releases and later.issuperset(step.commands)):
+        only_releases = bool(step.commands) and all(map(_is_release, step.commands))
+        if not (only_releases and all(last_uses[command] > index for command in step.commands)):
             yield step
 
 
@@ -112,6 +116,16 @@ def _with_equal_sentences_joined(steps: Sequence[PlannedStep]) -> list[PlannedSt
         else:
             joined.append(step)
     return joined
+
+
+def _is_release(command: str) -> bool:
+    """Say whether a command lets the cluster run a resource again, as a clean-up does."""
+    return bool(getattr(command, "resumes", False)) and _runs_anywhere(command)
+
+
+def _lack_of_urgency(finding: Finding) -> tuple[bool, bool]:
+    """Put first what is not over, and then the repair of a known cause before the search for another."""
+    return finding.claim.over_us is not None, not finding.basis.names_cause
 
 
 def _only_reads(step: PlannedStep) -> bool:

@@ -4,8 +4,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import LONG_AGO, QUICK_RECOVERY
 from ha_report.content.answer.healthy_headline import is_healthy, signs_of_trouble
 from ha_report.content.answer.remaining_risks import resources_without_replica
@@ -182,8 +183,13 @@ def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Findi
         return True
     if any(each.claim.over_us is None and _harms_service(each) for each in findings):
         return True
-    troubles = {fact.id for fact in incident.troubles}
-    return any(fact.id in troubles and not is_cleaned_up(data, failure) for failure, fact in failed_facts(data).items())
+    failures = (_failures_by_fact(data).get(fact.id) for fact in incident.troubles)
+    return any(failure and not is_cleaned_up(data, failure) for failure in failures)
+
+
+@per_cluster
+def _failures_by_fact(data: ClusterData) -> dict[str, Failure]:
+    return {fact.id: failure for failure, fact in failed_facts(data).items()}
 
 
 def _last_trouble_us(incident: Incident) -> tuple[int, int]:

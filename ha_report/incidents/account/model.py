@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Evidence
-from ha_report.facts.effects import OUTAGES, TRANSFERS
+from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.course_model import RecoveryCourse
@@ -71,17 +71,13 @@ class AccountLink(NamedTuple):
     brief: str | None = None  # its words in a row of `list`
     downtime: Bounds = Bounds()  # of the outage that it ended
     title: str | None = None  # of the finding that explains it
+    claim: int | None = None  # the number of that finding's claim
     proof: tuple[Evidence, ...] = ()  # of the title; masking needs the lines that it quotes
 
     @property
     def is_outage(self) -> bool:
         """Whether it tells that a resource was, or may have been, out of service."""
         return self.kind in OUTAGES
-
-    @property
-    def is_transfer(self) -> bool:
-        """Whether it tells that a resource was moved or restarted."""
-        return self.kind in TRANSFERS
 
 
 class ExplainedLink(NamedTuple):
@@ -149,7 +145,9 @@ def explained_by(link: AccountLink, finding: Finding | None) -> ExplainedLink:
     """Return a link with the title of its finding."""
     if finding is None:
         return ExplainedLink(link)
-    return ExplainedLink(link._replace(title=finding.title, proof=finding.evidence), finding)
+    return ExplainedLink(
+        link._replace(title=finding.title, claim=finding.claim.number, proof=finding.evidence), finding
+    )
 
 
 def main_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:

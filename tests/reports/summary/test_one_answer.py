@@ -49,6 +49,9 @@ def one_fault(case):
         "the verdict": [one_line(json.loads(verdict_json.render(report))["headline"])],
     }
     yield from (f"{name} lacks the headline" for name, lines in outputs.items() if start not in squeezed(*lines))
+    cause = json.loads(verdict_json.render(report))["cause"]
+    if report.headline.finding and not sentence.startswith(cause["title"][:START_OF_TITLE]):
+        yield f"the verdict's cause is {cause['title']!r}"
     if f"# {prose(sentence, ENGLISH)}" not in ticket.render(report):
         yield "report.md lacks the headline"
     for each in (report, *report.tabs):
@@ -58,19 +61,33 @@ def one_fault(case):
 
 
 def way_back(case):
-    """If any finding knows a step that restores a service that is down, the default screen has such a step."""
+    """If findings know how to restore a service that is down, the default screen has all changes of one of them."""
     report, known = case.report.in_local_time, {}
     for finding in report.findings:
-        steps = [step for step in planned_steps(finding) if step.kind == "restore" and not step.restores_only_nodes]
-        for name in finding.claim.outages if steps else ():
-            known.setdefault(name, []).append(steps[-1].commands or (steps[-1].sentence,))
+        for name in finding.claim.outages if (way := changes_that_restore(finding)) else ():
+            known.setdefault(name, []).append(way)
     for width in (80, 200):
-        screen = squeezed(*default_view.lines(report, Terminal(width=width))).replace("$#", "$")
-        screen = screen.replace("<", "").replace(">", "")
+        screen = without_marks("".join(default_view.lines(report, Terminal(width=width))))
         for name, ways in known.items():
-            lines = [squeezed(one_line(line)).replace("<", "").replace(">", "") for way in ways for line in way]
-            if is_down_now(case.data, name) and not any(line in screen for line in lines):
-                yield f"at {width} columns, no step restores {name}: {ways}"
+            is_shown = any(all(without_marks(one_line(line)) in screen for line in way) for way in ways)
+            if is_down_now(case.data, name) and not is_shown:
+                yield f"at {width} columns, no steps restore {name}: {ways}"
+
+
+def changes_that_restore(finding):
+    """Return the last step that restores a service, with the commands before it that change anything."""
+    steps = planned_steps(finding)
+    ends = [index for index, step in enumerate(steps) if step.kind == "restore" and not step.restores_only_nodes]
+    if not ends:
+        return []
+    earlier = (command for step in steps[: ends[-1]] for command in step.commands)
+    changes = [command for command in earlier if command.effect not in ("reads", "side effects")]
+    return [*changes, *(steps[ends[-1]].commands or [steps[ends[-1]].sentence])]
+
+
+def without_marks(text):
+    """Remove the wrapping, and what marks a placeholder."""
+    return re.sub(r"[\s<>#]", "", text)
 
 
 @each_case(dict.fromkeys([*OWN, *FOLDERS]))

@@ -72,3 +72,11 @@ def test_another_incident_adds_only_its_way_back():
     other = failure("b")
     other = other._replace(remedy=(*other.remedy, "Prevent it:", Command("tune more", "changes")))
     assert [word for _, word in commands(failure("a"), others=[other])] == ["a", "b", "-1rf"]
+
+
+def test_a_shared_clean_up_follows_the_last_repair_that_needs_it():
+    first = failure("a", "Repair it:", Command("repair disk", "changes"))
+    second = failure("a", "Register it:", Command("register secondary", "destroys"))
+    expected = ["disk", "secondary", "a", "-1rf"]
+    assert [word for _, word in commands(first, others=[second])] == expected
+    assert [word for _, word in commands(first, second._replace(restore=()))] == expected
