@@ -15,6 +15,7 @@ RECORDS_ACROSS_ZONES = 10 * SECOND  # between two records of one operation, apar
 MAX_ZONE_OFFSET = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known
 LARGE_CLOCK_SKEW = 120 * SECOND  # between the lines of two nodes about one operation, if their clocks differ
 LOGGING_AFTER_STOP = 60 * SECOND  # a node keeps logging for a while after its cluster stopped or its shutdown began
+FIRST_PLAUSIBLE_TIME = 1_072_915_200 * SECOND  # 2004; a clock without its battery starts in 1970, 1980 or 2000
 CLOCKS_DIFFER_S = 5.0  # with a larger difference, the events of two nodes are in the wrong order
 CLOCKS_FAR_APART_S = 60.0  # a larger difference is an error
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import known_times, untimed_first
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, ONE_MOMENT, ROUNDING
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, FIRST_PLAUSIBLE_TIME, LARGE_CLOCK_SKEW, ONE_MOMENT, ROUNDING
 from ha_report.times import SECOND
 
 _SHARED_KINDS = frozenset({"membership", "cib-diff", "fail-count", "fencing-result"})
@@ -16,7 +16,6 @@ _CLOCK_MAY_CHANGE = ("booted", "stack-started", "clock-stepped")
 _AT_WORK = ("operation-result", "controller-state", "dc-set")
 _MIN_AGREEMENT = 0.75  # a node that stalls or joins logs some messages late
 _MAX_CANDIDATES = 5  # for the reference
-_FIRST_PLAUSIBLE_US = 1_072_915_200 * SECOND  # 2004; a clock without its battery starts in 1970, 1980 or 2000
 
 _Times = dict[object, list[int]]  # of one node, by message
 
@@ -50,7 +49,7 @@ def clock_skews(events: Sequence[Event], trusted: Sequence[str] = ()) -> list[Cl
 
 
 def _was_never_set(times: _Times) -> bool:
-    return min(each[0] for each in times.values()) < _FIRST_PLAUSIBLE_US
+    return min(each[0] for each in times.values()) < FIRST_PLAUSIBLE_TIME
 
 
 def _shared_messages(events: Sequence[Event]) -> dict[str, _Times]:
