@@ -86,7 +86,8 @@ class StatusJudge:
     def nodes(self, state: Entry) -> Iterator[Verdict]:
         for node in state["nodes_down"]:
             name = node["node"]
-            truth = self.absent(name) | self.awaits_fencing(name)
+            # Only the node that was taken away; in a pair, the recording has doubts about the other one, too.
+            truth = self.absent(name) | self.awaits_fencing(name) if name in self.outset.words else Timeline()
             yield from self.period(f"{name} is away", node["since"], truth)
         told = {node["node"] for node in state["nodes_down"]} | {node for side in state["partitions"] for node in side}
         for name in self.world.recording.nodes:

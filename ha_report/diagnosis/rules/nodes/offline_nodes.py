@@ -99,7 +99,10 @@ def _no_cluster_finding(data: ClusterData) -> Finding:
     offer = state_cause(
         Phrase("The node that gave this status has not joined a cluster: it sees no DC, and no node online"),
         LIKELY,
-        Phrase("Pacemaker is running there. Its status does not show what the other nodes are running."),
+        Phrase(
+            "Pacemaker is running there. Until it joins, it lists {nodes} as offline, whatever they are running.",
+            nodes=listed(nodes),
+        ),
     )
     draft = Finding(
         evidence=_offline_status_lines(data, nodes[0]),
