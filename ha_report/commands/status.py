@@ -11,7 +11,7 @@ from ha_report.commands import options, screen
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.show import Printout, ViewOptions, answer_on, print_and_exit
-from ha_report.commands.status_line import has_changed, state_line
+from ha_report.commands.status_first_line import has_changed, state_line
 from ha_report.commands.status_queries import LiveState, Login, live_state, state_of_quorate_peer
 from ha_report.commands.status_scope import Scope, has_absent_node, lost_nodes, scope_of
 from ha_report.content.build_summary import build_summary

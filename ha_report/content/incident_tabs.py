@@ -33,7 +33,8 @@ def other_tabs(data: ClusterData, report: Report) -> tuple[IncidentTab, ...]:
     """Return a tab for each incident in the logs besides the one that the answer is about."""
     tabs, on_first_screen = [], set(map(id, report.answer.findings))
     for incident, entry in zip(incidents_of(data)[-MAX_TABS:], report.incidents[-MAX_TABS:], strict=True):
-        if entry.number == report.answer.incident or is_older_than_logs(data, incident.span[1]):
+        is_in_answer = entry.number == report.answer.incident or report.incident_count == 1
+        if is_in_answer or is_older_than_logs(data, incident.span[1]):
             continue
         choice = choose_subject(data, report.findings, report.state, Question(incident))
         if entry.end_us is None and on_first_screen.issuperset(map(id, choice.subject.findings)):

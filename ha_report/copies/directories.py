@@ -15,8 +15,8 @@ from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.time_tolerances import COMMAND_CHANGES_FILE, ROUNDING
 from ha_report.copies.agent_tables import REDIS
+from ha_report.copies.copy_runs import runs_during
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.runs import runs_during
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import resource_location
 

@@ -10,11 +10,11 @@ from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, REPLICA_CONNECTS, SETTLED
 from ha_report.copies.agent_tables import DRBD, GALERA, HANA, REDIS
 from ha_report.copies.attributes import AttributeValue, attribute_history
+from ha_report.copies.copy_runs import running_nodes, runs_during
 from ha_report.copies.directories import erasure_of
 from ha_report.copies.model import BROKEN, Copy, CopyState
 from ha_report.copies.redis_restarts import last_restart
 from ha_report.copies.replicated import replicated_resources
-from ha_report.copies.runs import running_nodes, runs_during
 from ha_report.copies.states import copies_at, copy_at, copy_history, states_between
 from ha_report.copies.witnesses import position_of
 from ha_report.facts.all_facts import facts_during

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
-from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, main_links
+from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
 from ha_report.results.finding import Aspect, Part
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import MOST_CLUES, with_clues
@@ -54,7 +54,7 @@ class FirstScreen(NamedTuple):
 def first_screen(report: Report) -> FirstScreen:
     """Return the layout of a report's answer."""
     entry = report.main_incident
-    events = main_links(report.answer.events, MAX_CARDS)
+    events = report.answer.main_events(MAX_CARDS)
     first, folded = _explanation(report, events)
     bar = outage_bar(entry, report.answer) if entry else None
     return FirstScreen(_cards(report, events), bar, first, folded)

@@ -36,7 +36,7 @@ def event_rows(summary: Summary) -> list[AccountRow]:
     rows = []
     for link in summary.answer.events:
         row = account_row(link, clock)
-        time = row.time or (Phrase("now") if link.holds else "")
+        time = row.time or (Phrase("now") if link.holds or link.states_time else "")
         rows.append(row._replace(time=time, text=link.title or row.text))
     return rows
 

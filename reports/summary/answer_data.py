@@ -62,6 +62,11 @@ class Answer(NamedTuple):
     other_incidents: str | None = None  # a sentence
     gaps: tuple[str, ...] = ()  # what the files lack
 
+    def main_events(self, most: int) -> list[AccountLink]:
+        """Return the `most` important events, in order of time."""
+        least_important = sorted(self.events, key=lambda link: link.weight)[most:]
+        return [link for link in self.events if link not in least_important]
+
     @property
     def findings(self) -> tuple[Finding, ...]:
         """The findings that it shows, the headline's first."""

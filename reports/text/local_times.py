@@ -10,7 +10,12 @@ from ha_report.translation import with_words
 
 T = TypeVar("T")
 
-_UNCONVERTED_FIELDS = ("events", "copies", "placement", "downtime")  # large, and their times are not displayed
+_UNCONVERTED_FIELDS = (
+    "events",
+    "copies",
+    "placement",
+    "downtime",
+)  # of a report: large, and their times are not displayed
 
 
 def in_zone(data: T, zone: tzinfo) -> T:
@@ -20,21 +25,19 @@ def in_zone(data: T, zone: tzinfo) -> T:
     """
     rows: dict[int, Any] = {}  # by the identity of the original, which `data` keeps alive
 
-    def converted(value: Any, name: str = "") -> Any:
-        if name in _UNCONVERTED_FIELDS:
-            return value
+    def converted(value: Any) -> Any:
         if isinstance(value, str):
             return with_words(value, lambda word: word.in_zone(zone) if isinstance(word, TimeWord) else word)
         if isinstance(value, tuple):
             if id(value) not in rows:
-                names = getattr(value, "_fields", None)
-                rows[id(value)] = type(value)(*map(converted, value, names)) if names else tuple(map(converted, value))
+                is_row = hasattr(value, "_fields")
+                rows[id(value)] = type(value)(*map(converted, value)) if is_row else tuple(map(converted, value))
             return rows[id(value)]
         if isinstance(value, Mapping):
             return {converted(key): converted(item) for key, item in value.items()}
         if is_dataclass(value) and not isinstance(value, type):
-            names = [field.name for field in fields(value) if field.init]
-            return replace(value, **{name: converted(getattr(value, name), name) for name in names})
+            names = [field.name for field in fields(value) if field.init and field.name not in _UNCONVERTED_FIELDS]
+            return replace(value, **{name: converted(getattr(value, name)) for name in names})
         return _with_fixed_offset(value.astimezone(zone)) if isinstance(value, datetime) else value
 
     return data if zone is timezone.utc else converted(data)

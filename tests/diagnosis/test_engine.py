@@ -14,8 +14,8 @@ from ha_report.diagnosis.advice import CLEAN_UP, cleanup
 from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
 from ha_report.diagnosis.trace import trace_of
 from ha_report.facts.of_failures import failure_ids
+from ha_report.incidents.account.causal_links import with_causes
 from ha_report.incidents.account.cause_tests import TESTS
-from ha_report.incidents.account.causes import with_causes
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.finding import Claim, Depth, Finding

@@ -81,15 +81,17 @@ def _state_lines(
         state,
         has_failures=bool(data.failed_operations or headline.finding or incident or headline.is_healthy),
         is_healthy=headline.is_healthy,
-        is_sure=not _runs_where_it_failed(data, headline.finding),
+        is_sure=not _may_not_serve(data, headline.finding),
         has_logs=has_logs(data),
         told=incident,
     )
     return *lines, *(StateLine("caveat", None, caveat) for caveat in data.caveats)
 
 
-def _runs_where_it_failed(data: ClusterData, finding: Finding | None) -> bool:
-    """Say whether the resource of an error that is not over is running on the node where it failed."""
+def _may_not_serve(data: ClusterData, finding: Finding | None) -> bool:
+    """Say whether a service runs although it complains, or on the node where it has an error that is not over."""
+    if finding and finding.claim.is_live_warning:
+        return True
     if finding is None or finding.severity != "error" or finding.resource is None or finding.claim.over_us:
         return False
     return finding.node in resource_location(data, finding.resource).running

@@ -7,7 +7,15 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import NOTABLE_PHASE
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.interventions import trigger_links
-from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole, main_links
+from ha_report.incidents.account.model import (
+    AccountLink,
+    ExplainedLink,
+    IncidentAccount,
+    LinkRole,
+    end_link,
+    main_links,
+    position_of,
+)
 from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from ha_report.incidents.model import Incident
@@ -59,10 +67,14 @@ def _adds_cause(link: AccountLink, finding: Finding) -> bool:
 
 
 def planned_events(data: ClusterData) -> tuple[AccountLink, ...]:
-    """Return the requests with which the latest pieces of planned work began."""
-    latest = [work for work in planned_work_of(data) if work.request and work.begin.time_us][-MAX_EVENTS:]
-    requests = (link for work in latest for link in islice(trigger_links(data, work, None), 1))
-    return tuple(link for link in requests if link.time.time_us)
+    """Return the latest requests for planned work, and the end of each standby, maintenance or shutdown."""
+    links: list[AccountLink | None] = []
+    for work in planned_work_of(data)[-MAX_EVENTS:]:
+        links += islice(trigger_links(data, work, None), 1)
+        if work.request and work.request.end != work.request.begin:
+            links.append(end_link(LinkRole.TRIGGER, [work.request]))
+    dated = {link.statement: link for link in links if link and link.time.time_us}
+    return tuple(sorted(dated.values(), key=position_of)[-MAX_EVENTS:])
 
 
 def notes_on_recovery(

@@ -18,7 +18,7 @@ class Row(NamedTuple):
     facts: tuple[str, ...]
 
 
-class Item(NamedTuple):
+class ListItem(NamedTuple):
     """An item of a list."""
 
     text: str
@@ -31,13 +31,13 @@ def paragraph(*sentences: str) -> Blocks:
     return (PostmortemBlock("paragraph", ((text,),), ((),)),) if text else ()
 
 
-def bullets(items: Iterable[Item]) -> Blocks:
+def bullets(items: Iterable[ListItem]) -> Blocks:
     """Return a list with each item once; a single one is a paragraph."""
     shown = list({item.text: item for item in items}.values())
     if len(shown) > MAX_ITEMS:
         omitted = shown[MAX_ITEMS - 1 :]
         more = Phrase("{count} more entries are omitted", count=f"{len(omitted):,}")
-        shown[MAX_ITEMS - 1 :] = [Item(more, tuple(fact for item in omitted for fact in item.facts))]
+        shown[MAX_ITEMS - 1 :] = [ListItem(more, tuple(fact for item in omitted for fact in item.facts))]
     if not shown:
         return ()
     rows = tuple((as_sentence(item.text),) for item in shown)

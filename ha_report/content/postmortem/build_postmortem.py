@@ -6,8 +6,8 @@ Only the headings, the gaps and the remarks on the document itself are worded he
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.content.postmortem.blocks import Blocks, Item, bullets, gap, labelled, paragraph
-from ha_report.content.postmortem.causes import cause_sentences, circumstances, sequel_items, with_certainty
+from ha_report.content.postmortem.blocks import Blocks, ListItem, bullets, gap, labelled, paragraph
+from ha_report.content.postmortem.cause_sentences import cause_sentences, circumstances, sequel_items, with_certainty
 from ha_report.content.postmortem.internal_details import without_user_names
 from ha_report.content.postmortem.tables import downtime_table, planned_work_table, timeline_links, timeline_table
 from ha_report.times import TimeWord, microseconds
@@ -63,7 +63,7 @@ def _quiet_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
     return {
         Phrase("Summary"): (
             *paragraph(headline.sentence, details or ""),
-            *bullets([*_state_items(lines), *map(Item, answer.data_warnings)]),
+            *bullets([*_state_items(lines), *map(ListItem, answer.data_warnings)]),
         ),
         Phrase("Planned work"): planned_work_table(data, report),
     }
@@ -83,12 +83,12 @@ def _trouble_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
         ),
         Phrase("Impact"): (
             *downtime_table(data, report),
-            *bullets(map(Item, answer.data_warnings)),
+            *bullets(map(ListItem, answer.data_warnings)),
             *gap(_EFFECT_ON_USERS),
         ),
         Phrase("Timeline"): (
             *timeline_table(data, report),
-            *bullets(Item(labelled(label, text)) for label, text in answer.notes),
+            *bullets(ListItem(labelled(label, text)) for label, text in answer.notes),
         ),
         Phrase("Planned work"): planned_work_table(data, report),
         Phrase("Last known state"): bullets([*_lasting_items(answer), *_state_items(others)]),
@@ -115,23 +115,23 @@ def _is_about_subject(line: StateLine, report: Report) -> bool:
     return line.kind in ("bad", "doubtful")
 
 
-def _state_items(lines: Sequence[StateLine]) -> Iterator[Item]:
+def _state_items(lines: Sequence[StateLine]) -> Iterator[ListItem]:
     """Yield an item for each line, one for the counts with their time, and the doubts about the files."""
-    yield from (Item(line.full_text, line.facts) for line in lines if line.label)
+    yield from (ListItem(line.full_text, line.facts) for line in lines if line.label)
     if counts := [line for line in lines if not line.label and line.kind != "caveat"]:
         text = Phrase.joined((line.full_text for line in counts), ", ")
-        yield Item(text, tuple(fact for line in counts for fact in line.facts))
-    yield from (Item(labelled(Phrase("Note"), line.full_text)) for line in lines if line.kind == "caveat")
+        yield ListItem(text, tuple(fact for line in counts for fact in line.facts))
+    yield from (ListItem(labelled(Phrase("Note"), line.full_text)) for line in lines if line.kind == "caveat")
 
 
-def _lasting_items(answer: Answer) -> Iterator[Item]:
+def _lasting_items(answer: Answer) -> Iterator[ListItem]:
     """Yield what the incident has left wrong, and what else keeps a service down."""
     for link in answer.events:
         if link.holds and link.time.time_us is None:
-            yield Item(link.statement.text, link.statement.facts)
+            yield ListItem(link.statement.text, link.statement.facts)
     for finding in answer.other_troubles:
         if finding.claim.outages:
-            yield Item(labelled(Phrase("Also found"), with_certainty(finding.title, finding)))
+            yield ListItem(labelled(Phrase("Also found"), with_certainty(finding.title, finding)))
 
 
 def _scope_sentences(report: Report) -> Iterator[str]:

@@ -3,11 +3,12 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.content.answer.events import MAX_EVENTS
 from ha_report.content.postmortem.blocks import Blocks, Row, as_sentence, paragraph, table
-from ha_report.content.postmortem.causes import with_certainty
+from ha_report.content.postmortem.cause_sentences import with_certainty
 from ha_report.facts.model import ids_of
 from ha_report.incidents.account.model import AccountLink, main_links
-from ha_report.incidents.all_incidents import incidents_of, planned_work_of
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.translation import Phrase
 from ha_report.wording.times import length_text, time_formatter
@@ -53,9 +54,10 @@ def planned_work_table(data: ClusterData, report: Report) -> Blocks:
     shown = () if report.main_incident else report.answer.events
     if not shown:
         return ()
-    count = len(planned_work_of(data))
-    remark = Phrase("These are the latest {count} of {all}.", count=len(shown), all=f"{count:,}")
-    return *_event_table(data, report, shown), *paragraph(remark if len(shown) < count else "")
+    is_shortened = len(shown) == MAX_EVENTS
+    return *_event_table(data, report, shown), *paragraph(
+        Phrase("These are the latest events.") if is_shortened else ""
+    )
 
 
 def _event_table(data: ClusterData, report: Report, links: Sequence[AccountLink]) -> Blocks:

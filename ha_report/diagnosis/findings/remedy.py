@@ -13,8 +13,8 @@ from ha_report.cluster.nodes.service_config_differences import config_files
 from ha_report.cluster.operations.agent_traces import trace_of
 from ha_report.cluster.operations.model import Failure
 from ha_report.diagnosis.advice import Command, agent_log, diagnostic_steps, is_command
+from ha_report.diagnosis.advice.agent_tracing import trace_steps
 from ha_report.diagnosis.advice.logs_and_checks import has_log, own_log_step
-from ha_report.diagnosis.advice.traces import trace_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.symptom_match import classify_message, subjects_of
 from ha_report.logs.lines.message_clarity import Clarity

@@ -68,6 +68,7 @@ class AccountLink(NamedTuple):
     tells_end: bool = False  # it is about the end of its facts, such as the return of an absent node
     is_restated: bool = False  # a state at the end of the files that an earlier link already shows
     is_decisive: bool = False  # it let the service start again
+    weight: int = 0  # in a shortened account; the lowest stays longest
     brief: str | None = None  # its words in a row of `list`
     downtime: Bounds = Bounds()  # of the outage that it ended
     title: str | None = None  # of the finding that explains it
@@ -161,7 +162,8 @@ def main_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
         is_essential = is_first_fault or link.brief is not None
         weights[index] = not is_first_fault, not is_essential, earlier[link.role], _ROLES_BY_WEIGHT.index(link.role)
         earlier[link.role] += link.brief is None
-    return [links[index] for index in sorted(sorted(weights, key=weights.__getitem__)[:most])]
+    kept = sorted(weights, key=weights.__getitem__)[:most]
+    return [links[index]._replace(weight=kept.index(index)) for index in sorted(kept)]
 
 
 def _merit_in_role(link: AccountLink) -> tuple[bool, bool, bool]:

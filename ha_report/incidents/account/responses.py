@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.config.lookups import multi_node_resources, primitives_in
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
@@ -112,7 +112,15 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
     if any(fact.kind is not FactKind.UNSEEN for fact in outage.facts):
         link = link._replace(downtime=with_planned_stop(data, outage).length)
     was_clone_disabled = last.how == "disabled" and last.resource in multi_node_resources(data)  # so nothing moved
+    if arrival.node and _is_companion_of_clone(data, outage, arrival) and last.node not in (None, arrival.node):
+        return link._replace(brief=Phrase("moved {resource} to {node}", resource=arrival.resource, node=arrival.node))
     return link._replace(brief=_brief(arrival, None if was_clone_disabled else last.node)) if arrival.node else link
+
+
+def _is_companion_of_clone(data: ClusterData, outage: ServiceOutage, arrival: Fact) -> bool:
+    """Say whether a service is named after a clone, although only something like its address came up."""
+    clones = multi_node_resources(data)
+    return arrival.resource not in clones and not clones.isdisjoint(primitives_in(data, outage.service))
 
 
 def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, moves: Sequence[Fact]) -> list[Fact]:

@@ -9,7 +9,7 @@ from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.model.core import Evidence, InputFile
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
 from ha_report.cluster.nodes.node_system import denials_near
-from ha_report.cluster.time_tolerances import RELATED_LINES
+from ha_report.cluster.time_tolerances import JOBS_END_WITHIN, RELATED_LINES
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.log_text import LineFilter
@@ -23,7 +23,6 @@ from ha_report.troubles.model import TimeRange
 MAX_LINES_READ = 50_000  # of a period, from its end
 MAX_MESSAGES = 600  # that are parsed of these
 _MAX_SYSTEM_LINES = 3000  # of each system log, for one of the many questions that the rules ask
-_JOBS_END_WITHIN = 3600 * SECOND
 _SYSTEM_LOG_FORMATS = ("syslog", "journal")
 _SYSTEM_LOG_NAMES = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.log")
 
@@ -88,7 +87,7 @@ def _systemd_messages(data: ClusterData, node: str, period: TimeRange) -> list[L
     def is_from_systemd(line: str) -> bool:
         return " systemd[1]: " in line or " systemd: " in line
 
-    after = TimeRange(period.end_us // SECOND * SECOND + SECOND, period.end_us + _JOBS_END_WITHIN)
+    after = TimeRange(period.end_us // SECOND * SECOND + SECOND, period.end_us + JOBS_END_WITHIN)
     return [
         *_read_system_logs(data, node, period, is_from_systemd, from_end=True),
         *_read_system_logs(data, node, after, is_from_systemd, from_end=False),

@@ -12,6 +12,7 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.nodes.unit_setup import unit_described_as
+from ha_report.cluster.time_tolerances import LONG_UNIT_JOB
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
 from ha_report.logs.reader.message import LogMessage
@@ -23,7 +24,6 @@ _JOB = lazy_compile(
 )
 _RESULT = lazy_compile(r"(?P<unit>[\w@.:-]+\.service): (?:Succeeded\.|Deactivated successfully\.|Failed with result)")
 _ENDING_VERBS = ("Started", "Finished", "Stopped", "Failed to start")
-_LONG_JOB = 5 * SECOND  # the units of a boot or a login start sooner
 
 
 def with_units(
@@ -67,6 +67,6 @@ def _long_jobs(messages: Iterable[LogMessage]) -> set[str]:
         verb, description = _described_job(message) or ("", "")
         if verb == "Starting":
             began_us[description] = message.time_us
-        elif verb in _ENDING_VERBS and message.time_us - began_us.pop(description, message.time_us) >= _LONG_JOB:
+        elif verb in _ENDING_VERBS and message.time_us - began_us.pop(description, message.time_us) >= LONG_UNIT_JOB:
             long_jobs.add(description)
     return long_jobs | began_us.keys()

@@ -50,7 +50,8 @@ def test_a_trigger_after_the_last_good_check_dates_the_failure_in_every_output()
 def test_a_crash_leads_over_an_unexplained_failure_from_before_the_logs():
     report = report_of(ROOT / "tests/data/machines/kernel-panic")
     assert report.headline.sentence.startswith("node2 went silent")
-    assert bar_of(report).longest_phase.endswith("waiting for fencing")
+    # Its longest outage began with that failure, so the logs show the phases only of the other.
+    assert PhaseKind.FENCING in dict(report.main_incident.other_courses[0].phases)
 
 
 @each_case(["field/live/fence-wrong-password", "field/live/fence-device-stopped"])

@@ -98,7 +98,8 @@ def test_events_have_no_roles_and_only_the_longest_phase_is_told():
     assert not [role for role in ("Trigger", "Fault", "Response", "Obstacle", "Repair", "Aftermath") if role in text]
     assert len(phases) > 1
     assert len([phase for phase in phases if phase in text]) == 1
-    assert "Why so long: 2.5 min with nowhere to run. An administrator banned g_shop from node02" in text
+    assert "Why so long: 2.5 min with nowhere to run." in text
+    assert text.count("An administrator banned g_shop from node02") == 1
 
 
 def test_a_warning_on_data_is_part_of_the_impact():

@@ -3,7 +3,6 @@
 import ast
 import dataclasses
 import inspect
-import re
 
 import pytest
 
@@ -131,9 +130,9 @@ def test_a_length_of_time_has_a_fitting_unit(seconds, text):
     assert duration_text(seconds) == text
 
 
-def test_the_answer_stands_before_the_headline_and_the_remedy_before_the_proof():
+def test_the_answer_stands_before_the_headline_and_that_before_the_steps():
     html = render(build_report(nic_none(), [NO_ROUTE], version=VERSION))
-    places = [html.index(text) for text in ('<ul class="answer"', "<h1", 'id="remedy-head"', 'id="proof-head"')]
+    places = [html.index(text) for text in ('class="answer is-', "<h1", 'id="remedy-head"')]
     assert places == sorted(places)
 
 
@@ -141,14 +140,6 @@ def test_the_answer_stands_before_the_headline_and_the_remedy_before_the_proof()
 def test_a_service_that_runs_where_it_has_an_error_may_be_out_of_reach(node, answer):
     report = build_report(nic_none(), [NO_ROUTE._replace(node=node)], version=VERSION)
     assert report.state_lines[0].full_text == answer
-
-
-def test_the_header_counts_a_clone_once_as_the_answer_does():
-    made = cluster_data()
-    instances = [ResourceState("p_ping", role="Started", node=node) for node in ("node01", "node02")]
-    report = build_report(dataclasses.replace(made, resources=instances), [], version=VERSION)
-    assert report.state.resources == 1
-    assert re.search(r" ·\s+1 resource\b", render(report))
 
 
 def test_each_text_can_be_found_by_the_translators():

@@ -7,7 +7,9 @@ from datetime import timedelta, timezone
 
 import pytest
 
+from ha_report import demo
 from ha_report.content.build_report import build_report
+from ha_report.diagnosis.engine import findings_of
 from ha_report.translation import Phrase, with_words
 from ha_report.wording.phrases import format_date_time, format_time
 from reports.exports import report_json
@@ -15,7 +17,9 @@ from reports.html.markup import phrase
 from reports.html.page import render
 from reports.markdown import ticket
 from reports.terminal import full_view
+from reports.text.local_times import in_zone
 from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, nic_none
+from tests.support.cluster_data import data_of
 
 TOKYO = timezone(timedelta(hours=9))
 LATER = NO_ROUTE._replace(title=Phrase("r_ip failed at {time}", time=format_time(BEGIN_US)))
@@ -79,3 +83,11 @@ def test_other_words_make_the_same_sentence():
     text = Phrase.joined([Phrase("{a} and", a="x"), Phrase.counted("{count} {b}", "{count} {b}s", 2, b="y")])
     assert with_words(text, str.upper) == "X and 2 Ys"
     assert with_words(text, lambda word: word) is text
+
+
+def test_the_times_in_the_events_of_an_answer_are_converted_too():
+    with data_of(demo.path("morning")) as data:
+        report = build_report(data, findings_of(data), version="0")
+    tokyo = in_zone(report, timezone(timedelta(hours=9)))
+    [ban] = [link.statement.text for link in tokyo.answer.events if "banned" in link.statement.text]
+    assert "22:54:24" in ban

@@ -5,8 +5,6 @@ from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of
-from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.time_tolerances import TRIGGER_TO_EXIT, TROUBLE_ONSET
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
@@ -16,30 +14,25 @@ from ha_report.diagnosis.causes.row_causes import row_cause
 from ha_report.diagnosis.causes.symptom_match import error_class_symptom
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import inferred_cause, state_cause
+from ha_report.diagnosis.findings.lasting_complaints import changes_before, jobs_under_way, still_paused_sentence
 from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.evidence.activities import activities_before
 from ha_report.evidence.clues import clue_of
-from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.lasting_pauses import lasting_pause
 from ha_report.evidence.repeated_errors import repeated_error
-from ha_report.evidence.used_things import used_things
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.message_form import clause_of
-from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
-from ha_report.times import end_of_moment, microseconds, utc
+from ha_report.results.finding import Basis, Claim, Finding
+from ha_report.times import utc
 from ha_report.translation import Phrase
 from ha_report.troubles.from_states import trouble_of_state
-from ha_report.troubles.model import TimeRange, Trouble, TroubleKind
-from ha_report.wording.phrases import format_time
+from ha_report.troubles.model import Trouble, TroubleKind
 
-_MAX_CHANGES = 2
 _CANNOT_WRITE = ("agent-no-space", "agent-read-only")
 
 
@@ -67,7 +60,7 @@ def service_paused(data: ClusterData) -> Iterator[Finding]:
         if run.end_us is None and (pause := lasting_pause(data, run)):
             state = running_clause(data, [run.resource], [run.node])
             clause = Phrase("{state}, but has logged: {words}", state=state, words=clause_of(clue_of(pause).text))
-            details = Phrase("Its log does not say that it has resumed since {time}.", time=format_time(pause.time_us))
+            details = still_paused_sentence(pause)
             yield _finding(data, run, [pause], inferred_cause(clause, LIKELY, details, basis=Basis.QUOTED))
 
 
@@ -119,41 +112,10 @@ def _finding(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage],
         node=run.node,  # and no resource, as it explains none of its failures or outages
         time=utc(repeats[0].time_us),
         evidence=tuple(dict.fromkeys((*first.proof, *last.proof))),
-        parts=tuple(_changes_before(data, trouble, repeats[0]) or _jobs_under_way(data, trouble)),
+        parts=tuple(changes_before(data, trouble, repeats[0]) or jobs_under_way(data, trouble)),
         remedy=(
             Phrase("Check whether clients can use {resource}; its monitor may not notice.", resource=run.resource),
         ),
         claim=Claim(is_live_warning=True),
     )
     return decided_finding(data, trouble, draft, *causes)
-
-
-def _changes_before(data: ClusterData, trouble: Trouble, error: LogMessage) -> list[Part]:
-    """Return the last changes that name the service or something in its error."""
-    period = TimeRange(error.time_us - TROUBLE_ONSET, error.time_us)
-    used = used_things(data, voice_of_resource(data, trouble.resource), (error.text,), ())
-    done = [clue for clue in evidence_on(data, trouble).done(period, used) if used.is_named_in(clue.text)]
-    return [
-        Part(
-            Aspect.CHANGED,
-            Phrase("{change} at {time}.", change=clue.text, time=format_time(microseconds(clue.time))),
-            clue.proof,
-        )
-        for clue in done[-_MAX_CHANGES:]
-        if clue.time
-    ]
-
-
-def _jobs_under_way(data: ClusterData, trouble: Trouble) -> list[Part]:
-    """Return the commands that people ran just before the first message, and the jobs that began then and have not ended."""
-    if trouble.node is None or trouble.time_us is None:
-        return []
-    since_us, until_us = trouble.time_us - TRIGGER_TO_EXIT, end_of_moment(trouble.time_us)
-    parts = []
-    for activity in activities_before(data, trouble.node, end_of_logs(data), since_us):
-        is_unfinished_job = activity.is_job and activity.end_us is None
-        if since_us <= activity.begin_us <= until_us and (is_unfinished_job or activity.change):
-            words = {"node": trouble.node, "occasion": activity.clause, "time": format_time(activity.begin_us)}
-            proof = quotes(data, (source for _, source in activity.texts[:1]))
-            parts.append(Part(Aspect.CHANGED, Phrase("On {node}, {occasion} at {time}.", **words), proof))
-    return parts[-_MAX_CHANGES:]

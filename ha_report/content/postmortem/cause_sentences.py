@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.content.postmortem.blocks import Item, labelled
+from ha_report.content.postmortem.blocks import ListItem, labelled
 from ha_report.incidents.account.model import AccountLink
 from ha_report.results.finding import Aspect, Finding
 from ha_report.translation import Phrase
@@ -22,20 +22,20 @@ def cause_sentences(headline: Headline) -> list[str]:
     return [group.text for group in _explanation(headline) if group.aspect is Aspect.CAUSE]
 
 
-def circumstances(headline: Headline, timeline: Sequence[AccountLink]) -> Iterator[Item]:
+def circumstances(headline: Headline, timeline: Sequence[AccountLink]) -> Iterator[ListItem]:
     """Yield the differences and changes that belong to the cause, except those that the timeline has."""
     in_timeline = {source for link in timeline for source in link.statement.sources}
     for group in _explanation(headline):
         if group.aspect in (Aspect.DIFFERS, Aspect.CHANGED):
             new = [part for part in group.parts if in_timeline.isdisjoint((at.file, at.line) for at in part.proof)]
             if new:
-                yield Item(labelled(group.label, Phrase.joined(part.sentence for part in new)))
+                yield ListItem(labelled(group.label, Phrase.joined(part.sentence for part in new)))
 
 
-def sequel_items(answer: Answer) -> Iterator[Item]:
+def sequel_items(answer: Answer) -> Iterator[ListItem]:
     """Yield the further troubles of the incident that are not over."""
     for label, finding in answer.sequels:
-        yield Item(labelled(label, with_certainty(finding.title, finding)))
+        yield ListItem(labelled(label, with_certainty(finding.title, finding)))
 
 
 def _explanation(headline: Headline) -> list[LabelledParts]:
