@@ -56,7 +56,7 @@ def test_on_the_lab_the_first_steps_save_each_newer_copy_from_its_directory(kind
         [warning], findings = data_warnings(data), findings_of(data)
     assert (warning.kind, warning.nodes, warning.lasts) == (DataRisk.LOST_WRITES, tuple(holders), True)
     [finding] = [each for each in findings if each.rule == "primary-has-older-data"]
-    saving = [step for step in finding.protect if isinstance(step, Command)]
+    saving = [step for step in finding.protect if step.startswith("$ cp ")]
     assert [step.node for step in saving] == holders
     assert all(step.text.startswith(f"cp -aL {directory} {directory}.saved-") for step in saving)
     rejoining = [each for each in findings if any(step.startswith("$ crm node online") for step in each.remedy)]
@@ -64,6 +64,12 @@ def test_on_the_lab_the_first_steps_save_each_newer_copy_from_its_directory(kind
     for each in rejoining:
         assert each.remedy[: len(finding.protect)] == finding.protect
         assert {step.effect for step in each.remedy if step.startswith("$ crm node online")} == {"destroys"}
+
+
+def test_a_galera_member_that_was_ahead_is_saved_and_then_made_to_take_a_full_state_transfer():
+    with data_of(LAB / "galera/in") as data:
+        commands = [step.text for step in protecting_steps(data) if isinstance(step, Command) and step.node == "node01"]
+    assert [text.split()[:2] for text in commands] == [["cp", "-aL"], ["mv", "/var/lib/mysql/grastate.dat"]]
 
 
 def test_why_saves_the_copy_before_it_ends_the_standby(tmp_path):

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import linked_resources, name_and_parent_names
 from ha_report.cluster.config.lookups import configured_resources
-from ha_report.copies.agent_tables import REDIS
+from ha_report.copies.agent_tables import GALERA, REDIS
 from ha_report.copies.directories import data_directory
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.setbacks import endangered_copies
@@ -19,7 +19,13 @@ from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import node_command
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.history.last_state import cluster_nodes, current_away_periods, is_node_up, resource_location
+from ha_report.history.last_state import (
+    cluster_nodes,
+    current_away_periods,
+    is_node_up,
+    promoted_nodes,
+    resource_location,
+)
 from ha_report.translation import Phrase
 from ha_report.wording.phrases import listed
 
@@ -72,6 +78,14 @@ def _steps_to_save(data: ClusterData, resource: str, node: str) -> Iterator[str]
         yield databases.SAVE_UNKNOWN_DIRECTORY.on(node)
     else:
         yield Phrase.joined([reason, Phrase("Back up its data before it rejoins.")])
+    if table is GALERA and promoted_nodes(data, resource):
+        # Once the others have passed its position, it would get only the later commits, and differ from them unnoticed.
+        yield Phrase(
+            "If that copy is complete, set Galera's state file aside. {node} then gets a full state transfer, and cannot"
+            " rejoin with rows that the other members lack:",
+            node=node,
+        )
+        yield databases.SET_GALERA_STATE_ASIDE.fill(directory=directory).on(node)
 
 
 def _rejoins_at_boot(data: ClusterData, node: str) -> bool:
