@@ -68,10 +68,10 @@ def choose_subject(
         candidates.other_past_troubles(),
         candidates.notices(),
     )
-    subject, errors = next(subjects, Subject()), list(candidates.errors_outside_incidents())
+    subject = next(subjects, Subject())
     if subject.incident and not subject.findings:
         subject = next(candidates.possible_causes_of(subject.incident), subject)
-    others = {id(each): each for each in (*urgent, *errors)}
+    others = {id(each): each for each in (*urgent, *candidates.errors_outside_incidents(), *candidates.stopped_nodes())}
     return Choice(subject, [each for each in others.values() if each is not subject], candidates.findings)
 
 
@@ -153,6 +153,10 @@ class _Candidates:
         """The errors that are not over, and that no incident explains."""
         return self._of(each for each in self._present() if each.severity == "error" and id(each) in self._outside)
 
+    def stopped_nodes(self) -> Iterator[Subject]:
+        """The nodes that are out of the cluster, and that a step would bring back."""
+        return self._of(each for each in self._present() if each.restore and each.restores_only_nodes)
+
     def possible_causes_of(self, unexplained: Incident) -> Iterator[Subject]:
         """The errors outside all incidents.  For a mere state, such as a stopped resource, a lesser finding will do."""
         yield from self.errors_outside_incidents()
@@ -209,9 +213,10 @@ def _is_loss(trouble: Fact) -> bool:
 
 
 def _may_be_harmless(subject: Subject) -> bool:
-    """Say whether no operation failed, and no rule found fault with the troubles of an incident."""
-    troubles = subject.incident.troubles if subject.incident else ()
-    return bool(troubles) and not subject.findings and all(fact.kind is not FactKind.FAILED for fact in troubles)
+    """Say whether no service stopped, no operation failed, and no rule found fault with an incident."""
+    if subject.incident is None or subject.findings or subject.incident.outages:
+        return False
+    return all(fact.kind is not FactKind.FAILED for fact in subject.incident.troubles)
 
 
 def _has_lost_node(data: ClusterData, incident: Incident) -> bool:

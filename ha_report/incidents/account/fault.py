@@ -10,6 +10,7 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.absences import Onset
 from ha_report.history.time_bounds import is_later
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.claim_subjects import involves_node_loss
 from ha_report.incidents.model import Incident
 from ha_report.knowledge.confidence import rank_of
 from ha_report.results.finding import SEVERITIES, Basis, Depth, Finding, Topic
@@ -18,6 +19,7 @@ from ha_report.times import microseconds
 _LOSSES_OF_CONTACT = (
     FactKind.LINK_DOWN, FactKind.PING_LOST, FactKind.HUNG, FactKind.DAEMON_DIED, FactKind.SPLIT, FactKind.ABSENT,
 )  # fmt: skip
+_MERITS = -2  # the fields of `_weakness` before those that only settle a tie
 _FENCINGS = (FactKind.FENCING_REQUESTED, FactKind.FENCED, FactKind.FENCING_CONFIRMED)
 
 
@@ -87,6 +89,7 @@ def _weakness(finding: Finding) -> tuple[int, ...]:
         not finding.claim.outages,
         finding.claim.depth is Depth.QUOTATION,
         finding.basis is Basis.NONE,
+        finding.basis is Basis.NONE and not finding.claim.facts,  # it only stands near the trouble
         rank_of(finding.confidence),
         microseconds(finding.time) if finding.time else END_OF_TIME,
         finding.claim.number or 0,
@@ -95,7 +98,10 @@ def _weakness(finding: Finding) -> tuple[int, ...]:
 
 def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Finding | None:
     """Return the best of an incident's findings that explains how it began, or else the finding that caused that."""
-    fault = next((each for each in explanatory_findings(findings) if is_about_fault(data, incident, each)), None)
+    candidates = [each for each in explanatory_findings(findings) if is_about_fault(data, incident, each)]
+    equals = [each for each in candidates if _weakness(each)[:_MERITS] == _weakness(candidates[0])[:_MERITS]]
+    # Of faults that came together, that which cost a node did the harm.
+    fault = next((each for each in equals if involves_node_loss(data, each)), next(iter(equals), None))
     return fault and root_of(fault, findings)
 
 

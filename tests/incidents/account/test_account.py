@@ -42,11 +42,13 @@ def test_the_timeline_of_the_postmortem_tells_each_link_once():
         assert text.count(words) == 1, words
 
 
-def test_the_headline_tells_the_fault_and_a_pager_what_is_wrong_now():
+def test_every_output_leads_with_the_fault_and_then_says_what_is_wrong_now():
     shown = " ".join(run("show", EARLY_RETURN).split())
     assert shown.index("spool could not stop") < shown.index("was back before its fencing") < shown.index(" 1. ")
     assert "spool could not stop" in json.loads(run("list", EARLY_RETURN, "--format", "json"))["incidents"][-1]["title"]
-    assert "was back before" in json.loads(run("show", EARLY_RETURN, "--format", "json"))["headline"]
+    verdict = json.loads(run("show", EARLY_RETURN, "--format", "json"))
+    assert "spool could not stop" in verdict["headline"]
+    assert "was back before" in verdict["other_errors"][0]
 
 
 def test_the_triggers_of_a_failed_restart_are_its_two_orders():
@@ -106,8 +108,8 @@ def test_the_loss_of_a_second_node_is_a_link_of_its_own():
 
 def test_the_bar_ends_as_the_service_does():
     back, down = (report_of(LIVE / case / "in") for case in ("fence-map-swapped", "health-red"))
-    assert outage_bar(back.main_incident, back.answer).state == "over"
-    assert outage_bar(down.main_incident, down.answer).state == "down"
+    assert not outage_bar(back.main_incident, back.answer).is_open_ended
+    assert outage_bar(down.main_incident, down.answer).is_open_ended
 
 
 @each_case(["field/faults/list-fence-history-merged"])

@@ -51,10 +51,11 @@ def is_without_return_of_node02(line):
     return line[11:19] < "19:24:20" or ("Result of" in line and "node02" not in line)
 
 
-def test_a_node_that_is_still_down_leads_over_that_outage(tmp_path):
+def test_a_node_that_is_still_shut_down_is_named_below_that_outage(tmp_path):
     report = report_on_journals(tmp_path, is_without_return_of_node02)
     assert not report.incidents[0].lasts
-    assert (report.headline.finding.rule, report.headline.finding.node) == ("node-shutdown", "node02")
+    assert report.answer.incident == 1
+    assert [(each.rule, each.node) for each in report.answer.other_troubles] == [("node-shutdown", "node02")]
 
 
 def test_a_scheduler_that_lags_behind_the_return_of_quorum_is_not_believed(tmp_path):
