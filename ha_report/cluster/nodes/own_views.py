@@ -15,7 +15,7 @@ from ha_report.cluster.time_tolerances import ONE_GATHERING
 
 def has_not_joined(snapshot: Snapshot) -> bool:
     """Say whether a status is from a node that is no member yet: it has no DC, and lists even itself as absent."""
-    is_whole_list = len(snapshot.nodes) > 1 and not snapshot.is_cut_off and all(node.state for node in snapshot.nodes)
+    is_whole_list = len(snapshot.nodes) > 1 and all(node.state for node in snapshot.nodes)
     has_member = any(node.is_active or "(online)" in node.lowercase_state for node in snapshot.nodes)
     knows_activity = any(resource.runs for resource in snapshot.resources)
     return is_whole_list and snapshot.cluster.dc is None and not (has_member or knows_activity)
