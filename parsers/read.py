@@ -41,6 +41,7 @@ from parsers.logs.node_names import file_node, localhost_aliases, node_aliases
 from parsers.logs.parallel import Log, OnRead, Sift, ignore_progress, read_logs
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import LogHead, logs_outside, remove_overlap, remove_quoted
+from parsers.logs.timestamps_and_year_rollover import CachedZone
 from parsers.logs.unpacked_copy import planned_copies
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.readers_by_format import METRIC_READERS, pasted_outputs
@@ -123,7 +124,7 @@ def read(
     readings.changing_zone = _changing_zone(dates.files)
     readings.has_zone = dates.is_zone_known or not any(map(_has_local_times, files))
     _drop_needless_bans(readings)
-    _date_facts(files, readings)
+    _date_facts(dates.files, readings)
     _assign_facts_to_nodes(files, readings)
     readings.secret_sources = [file.secret_source(options.jobs) for file in files if file.may_label_secrets()]
     return readings
@@ -329,20 +330,20 @@ def _drop_needless_bans(readings: Readings) -> None:
     readings.facts = [file for file in readings.facts if not is_needless(file)]
 
 
-def _date_facts(files: Iterable[BundleFile], readings: Readings) -> None:
+def _date_facts(files: Sequence[DatedFile], readings: Readings) -> None:
     """Set the time of facts to the latest time of a snapshot or date in the same directory.
 
     A scheduler input keeps its own time, since its directory may span months.
     """
-    folders = {file.found.name: file.found.folders for file in files}
+    folders = {dated.file.found.name: dated.file.found.folders for dated in files}
     times = [
         (folders[snapshot.file], snapshot.time_us) for snapshot in readings.snapshots if snapshot.time_us is not None
     ]
     times += [
-        (file.found.folders, date)
-        for file in files
-        if file.input.format in ("date", "quorum")
-        for date in file.clues.dates
+        (dated.file.found.folders, CachedZone(dated.zone).to_utc(naive_us))
+        for dated in files
+        if dated.file.input.format in ("date", "quorum")
+        for naive_us in dated.file.clues.dates
     ]
     latest: dict[tuple[str, ...], int] = {}
     for folder, time_us in times:
