@@ -10,7 +10,8 @@ from ha_report.history.service_state_model import ServiceState
 from ha_report.masking.mask import Mask
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.translation import Phrase
-from reports.summary.summary_data import StateLine, is_state_unknown
+from reports.summary.answer_data import StateLine
+from reports.summary.summary_data import is_state_unknown
 from reports.text.formatting import list_text
 
 
@@ -18,6 +19,7 @@ def state_line(live: LiveState) -> str:
     """Return what is down, and whose view that is unless it is the cluster's."""
     state = _state_of(live)._replace(in_doubt=services_in_doubt(live.data, live.time_us))
     words = {"node": live.node, "state": Phrase.joined(_parts(live, state), "; ")}
+    line: str
     if live.data.cluster.dc is None:
         line = Phrase("Only the view of {node}, which has no DC: {state}", **words)
     elif live.is_own_view:

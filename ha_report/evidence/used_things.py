@@ -84,5 +84,5 @@ def _configured_things(data: ClusterData, voice: Voice) -> tuple[frozenset[str],
 
 def _paths_of_others(data: ClusterData, node: str | None, voice: Voice) -> set[str]:
     """Return the paths that other resources are known to use.  A similar name does not make them this one's."""
-    needs = system_of(data, node).needs
+    needs = system_of(data, node).needs if node else ()
     return {need.word(0) for need in needs if need.kind in _KINDS_WITH_PATH and need.resource != voice.resource}

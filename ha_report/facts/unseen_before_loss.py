@@ -20,7 +20,7 @@ def split_at_loss(data: ClusterData, fact: Fact) -> Iterator[Fact]:
     lost = _lost_after_gap(data, str(fact.resource)) if is_open_doubt else None
     absence = lost and absence_at(data, lost.node, lost.begin_us)
     lost_us = first_of(*absence.begin) if absence else None
-    if lost is None or lost_us is None or not is_later(lost_us, fact.time_us):
+    if lost is None or lost_us is None or fact.time_us is None or not is_later(lost_us, fact.time_us):
         yield fact
         return
     absence_id = id_of_absence(data, lost.node, lost.begin_us)

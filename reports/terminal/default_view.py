@@ -144,7 +144,8 @@ def _other_trouble_lines(findings: Sequence[Finding], terminal: Terminal) -> Ite
 
 def _listed(findings: Sequence[Finding]) -> list[Finding]:
     """Return the first few findings, and the later ones that say why yet another resource is down."""
-    listed, explained = [], set[str]()
+    listed: list[Finding] = []
+    explained: set[str] = set()
     for finding in findings:
         if len(listed) < MAX_OTHER_FINDINGS or not explained.issuperset(finding.claim.outages):
             explained.update(finding.claim.outages)

@@ -69,7 +69,7 @@ def test_without_pandas_only_the_totals_are_missing(monkeypatch):
 
 @pytest.mark.parametrize("choice", ["1", "13:52"])
 def test_an_incident_is_chosen_by_number_or_time(choice):
-    told, others = run("show", MORNING, "--incident", choice).stdout.split("Other incidents")
+    told, others = run("show", MORNING, "--incident", choice).stdout.split("Another incident")
     assert "node01 went silent" in told
     assert ("SIGSEGV" in told, "SIGSEGV" in others) == (False, True)
 
@@ -108,7 +108,7 @@ def test_a_trouble_after_a_settled_time_is_a_new_incident(incidents, tmp_path):
     steps = (0, "monitor", "not running"), (1, "stop", "ok"), (2, "start", "ok")
     lines = [result(begin + after, *step) for begin in range(400, 3200, 400) for after, *step in steps]
     assert [it["response"] for it in incidents(*lines)] == ["restarted it on red"] * 7
-    assert "list shows all 7" in run("show", tmp_path).stdout
+    assert "The files show 7 incidents" in run("show", tmp_path).stdout
 
 
 DELAY = "Delaying 'reboot' action targeting blue using st for 15s | timeout=60s requested_delay=0s base=15s max=15s"
@@ -184,11 +184,11 @@ def test_an_address_that_moves_during_a_takeover_is_no_outage_of_its_own(inciden
     )
     assert takeover["services"] == [{"service": "ms_web", "seconds": {"least": 8, "most": 29}}]
     assert takeover["response"] == "promoted it on blue"
-    assert "4 s spent promoting" in " ".join(run("show", tmp_path).stdout.split())
+    assert "4 s spent promoting" in " ".join(run("show", tmp_path, "--all").stdout.split())
 
 
 def test_a_ban_that_is_gone_still_explains_the_wait():
-    assert "Obstacle mweber banned" in run("show", MORNING).stdout
+    assert "mweber banned g_shop from node02" in run("show", MORNING).stdout
 
 
 def test_a_failure_without_a_time_is_listed(tmp_path):

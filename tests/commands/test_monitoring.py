@@ -117,7 +117,7 @@ def test_the_first_screen_begins_with_the_quickest_way_back(show):
 
 def test_a_clean_up_restores_only_a_service_that_is_down(show):
     stuck = STATUS.format(nodes="Online: [ red ]", web="Stopped", failed=FAILED)
-    assert "--cleanup" in show(stuck, "--brief").stdout.partition("Then, to restore the service")[2]
+    assert "--cleanup" in show(stuck, "--brief").stdout.partition("To restore the service")[2]
     recovered = show(RECOVERED).stdout
     assert "--cleanup" in recovered
     assert "restore the service" not in recovered

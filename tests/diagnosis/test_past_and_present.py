@@ -145,4 +145,4 @@ def test_a_node_in_maintenance_is_not_in_standby_and_nobody_watches_its_resource
     mode = '<instance_attributes id="a"><nvpair id="m" name="maintenance" value="on"/></instance_attributes>'
     report = report_on(cib=cib(attributes=mode))
     assert report.state_lines[0].full_text == "Nothing is reported down"
-    assert "(red in maintenance)" in report.headline.sentence
+    assert any("red in maintenance" in line.full_text for line in report.state_lines)

@@ -63,9 +63,9 @@ Failed Resource Actions:
 
 
 def test_why_a_replication_stopped_is_said_as_the_server_reports_it(tmp_path):
-    reason = "MariaDB slave io has failed (1236): The binary log is gone"
+    reason = "MariaDB slave io has failed (1593): The relay log is gone"
     found = findings(tmp_path, STATUS.format("mariadb", reason))[0]
-    assert "no longer received changes from its source: The binary log is gone." in found.cause
+    assert "no longer received changes from its source: The relay log is gone." in found.cause
 
 
 def test_a_directory_that_no_file_names_is_for_the_reader_to_fill_in(tmp_path):
@@ -221,9 +221,9 @@ def test_nothing_starts_before_an_unclean_node_is_fenced(tmp_path):
 
 def test_the_script_in_an_error_of_the_shell_tells_the_agent(tmp_path):
     output = "pacemaker-controld[2039]:  notice: r_dlm_start_0@red output [ /usr/lib/ocf/resource.d/pacemaker/controld: line 184: {} ]"
-    [found] = findings(tmp_path, output.format("gfs_controld: command not found"))
+    [found] = findings(tmp_path, output.format("dlm_tool: command not found"))
     assert found.symptom == "agent-no-program"
-    assert "gfs_controld" in found.title
+    assert "dlm_tool" in found.title
 
 
 def test_a_heading_and_its_first_entry_may_share_a_line(tmp_path):

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import chain, dropwhile
 from typing import NamedTuple
 
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.finding import Basis, Finding, Topic
 from reports.findings.planned_steps import PlannedStep, planned_steps
 
 _MAX_FINDINGS_TO_FIX = 6  # an incident can have hundreds; all of them have their say in restoring the service
@@ -124,8 +124,8 @@ def _is_release(command: str) -> bool:
 
 
 def _lack_of_urgency(finding: Finding) -> tuple[bool, bool]:
-    """Put first what is not over, and then the repair of a known cause before the search for another."""
-    return finding.claim.over_us is not None, not finding.basis.names_cause
+    """Put first what is not over, and then what the logs point to before the search for a cause."""
+    return finding.claim.over_us is not None, finding.basis is Basis.NONE
 
 
 def _only_reads(step: PlannedStep) -> bool:
@@ -139,13 +139,20 @@ def _runs_anywhere(command: str) -> bool:
 def _each_once(steps: Iterable[PlannedStep]) -> list[PlannedStep]:
     """Drop the steps whose commands, or whose sentence if they have none, an earlier step has."""
     seen: set[object] = set()
+    by_words: dict[tuple[str, tuple[str, ...]], PlannedStep] = {}
     distinct = []
     for step in steps:
-        keys = {_key_of(command, step) for command in step.commands} or {step.sentence}
-        if not keys <= seen:
+        keys: set[object] = {_key_of(command, step) for command in step.commands}
+        first = by_words.setdefault((step.sentence, step.commands), step)
+        is_repeat = first is not step and not _are_for_different_machines(first, step)
+        if not (is_repeat or (keys or {step.sentence}) <= seen):
             seen |= {*keys, step.sentence}
             distinct.append(step)
     return distinct
+
+
+def _are_for_different_machines(*steps: PlannedStep) -> bool:
+    return len({_key_of(command, step)[1] for step in steps for command in step.commands} - {None}) > 1
 
 
 def _key_of(command: str, step: PlannedStep) -> tuple[str, str | None]:

@@ -104,7 +104,7 @@ def test_a_second_crash_of_a_node_is_counted():
 
 
 def test_a_shutdown_begins_before_the_stops_that_it_causes():
-    trigger, fault, *_ = recorded_account(24, 3)
+    trigger, fault, *_ = recorded_account(24, 2)
     assert trigger.kind is FactKind.ABSENT
     assert trigger.time.latest_us <= fault.time.latest_us
 

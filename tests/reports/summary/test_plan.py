@@ -80,3 +80,9 @@ def test_a_shared_clean_up_follows_the_last_repair_that_needs_it():
     expected = ["disk", "secondary", "a", "-1rf"]
     assert [word for _, word in commands(first, others=[second])] == expected
     assert [word for _, word in commands(first, second._replace(restore=()))] == expected
+
+
+def test_a_step_stands_once_although_only_one_finding_names_its_machine():
+    start = "Start the cluster on a:", Command("systemctl start pacemaker", "changes")
+    lost, waiting = (Finding(node=node, remedy=start, restore=start) for node in ("a", None))
+    assert commands(lost, waiting) == [("restore", "pacemaker")]
