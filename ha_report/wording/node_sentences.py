@@ -132,8 +132,8 @@ def _describe_failed_fencing(slots: Slots) -> Phrase:
 
 
 def stall_duration_phrase(stall: Fact) -> Phrase:
-    """Return how long a stall lasted, as in "for 14 s"."""
-    return Phrase("for {length}", length=duration_text(stall_seconds(stall)))
+    """Return how long a stall lasted, as in "for about 14 s".  The reported pause includes the wait of a timer."""
+    return Phrase("for about {length}", length=duration_text(stall_seconds(stall)))
 
 
 def _describe_stall(slots: Slots) -> Phrase:

@@ -163,7 +163,7 @@ def test_a_frozen_node_is_noted_and_widens_the_totals(tmp_path):
     pause = "corosync[5]: [MAIN  ] Corosync main process was not scheduled for 40000.0 ms (threshold is 800.0 ms)."
     given = files(line(600, pause, "blue"), idle(900))
     text = listed(tmp_path, given)
-    assert "blue was frozen for 40 s" in text
+    assert "blue was frozen for about 40 s" in text
     assert "no incident" not in text
     assert json.loads(listed(tmp_path, given, "--format", "json"))["services"][0]["seconds"]["most"] >= 40
 

@@ -24,7 +24,7 @@ def first(folder, **logs):
 def test_a_node_that_stood_still_took_a_healthy_one_for_lost(tmp_path, stall, length):
     finding = first(tmp_path, node02=[stall, LOST, FENCED])
     assert finding.title == (
-        f"node01 was lost at or before 10:11:03: node02, which reported the loss, was frozen for {length}"
+        f"node01 was lost at or before 10:11:03: node02, which reported the loss, was frozen for about {length}"
     )
     assert "node01 was fenced by node02" in finding.cause
     assert "node01, which may have been healthy" in finding.cause
@@ -53,7 +53,7 @@ def test_a_stall_does_not_explain_the_loss_of_a_node_that_joined_after_it(tmp_pa
 def test_a_node_that_stood_still_itself_was_lost_for_that(tmp_path):
     stuck = "Feb 20 10:10:55 node01 kernel: watchdog: BUG: soft lockup - CPU#0 stuck for 22s! [kworker/0:1:77]"
     finding = first(tmp_path, node01=[stuck], node02=[LOST, FENCED])
-    assert finding.title == "node01 was lost at or before 10:11:03: it was frozen for 22 s"
+    assert finding.title == "node01 was lost at or before 10:11:03: it was frozen for about 22 s"
 
 
 def test_nodes_that_parted_because_one_stood_still_do_not_need_a_new_cable(tmp_path):
@@ -72,5 +72,5 @@ def test_nodes_that_parted_because_one_stood_still_do_not_need_a_new_cable(tmp_p
             member.format("11:10", "node02", "node01", "member"),
         ],
     )
-    assert finding.title.endswith("10:10:53: node02 was frozen for 14 s")
+    assert finding.title.endswith("10:10:53: node02 was frozen for about 14 s")
     assert finding.remedy[0].startswith("Find out why node02 was frozen")
