@@ -165,18 +165,19 @@ def split_facts(data: ClusterData) -> dict[Partition | None, Fact]:
     sides, status = members_of(data).sides, last_status(data)
     if sides and not any(fact.lasts for fact in by_partition.values()):
         shown_us = status.time_us if status else None
-        begin = within(shown_us and _last_lone_start_us(data, sides), shown_us)
+        begin = within(shown_us and _last_start_or_join_us(data, sides), shown_us)
         by_partition[None] = Fact(
             FactKind.SPLIT, begin, None, sides=sides, sources=distinct_sources(status and status.source)
         )
     return with_ids_by_key(by_partition)
 
 
-def _last_lone_start_us(data: ClusterData, sides: Sequence[Sequence[str]]) -> int | None:
-    """Return when a node that is a side of its own last started, if it has not joined since: the split is no older."""
-    nodes = history_of(data).nodes
-    last_periods = (period for side in sides if len(side) == 1 for period in nodes.get(side[0], ())[-1:])
-    return last_of(*(period.begin_us for period in last_periods if period.state is Membership.STARTING))
+def _last_start_or_join_us(data: ClusterData, sides: Sequence[Sequence[str]]) -> int | None:
+    """Return when a node that is a side of its own last started or was seen to join: the split is no older."""
+    lone_nodes = [side[0] for side in sides if len(side) == 1]
+    periods = (period for node in lone_nodes for period in history_of(data).nodes.get(node, ()))
+    starts = (period.begin_us for period in periods if period.state is Membership.STARTING)
+    return last_of(*starts, *(time_us for node in lone_nodes for time_us in join_times(data, node)[-1:]))
 
 
 def splits(data: ClusterData) -> list[Fact]:

@@ -198,6 +198,7 @@ def tell(stage: Stage) -> None:
     kinds = [crash, slow_recovery, losses[0], *stage.dice.sample(others, stage.dice.choice([1, 1, 2]))]
     for number, incident in enumerate(stage.dice.sample(kinds, len(kinds))):
         if number:
+            stage.busy_for(HEALTH_S)  # the last repair may have changed nothing that the recorder sees
             stage.settle(quiet_s=HEALTH_S, limit_s=3 * HEALTH_S)
         incident(stage)
         stage.asker.wait()

@@ -125,9 +125,9 @@ def _logged_skew_findings(data: ClusterData) -> Iterator[Finding]:
 
 def _request_pairs(data: ClusterData) -> Iterator[tuple[WriterEvent, WriterEvent]]:
     """Pair each request of a DC to another node with that node's log line for the start of the operation."""
-    requests = _by_operation(
-        (event for event in events_of(data, "action-requested") if event.node != event.writer), "node"
-    )
+    remote = (event for event in events_of(data, "action-requested") if event.node != event.writer)
+    # The cancellation of a monitor has the key of that monitor.
+    requests = _by_operation((event for event in remote if "Initiating cancel " not in event.text), "node")
     if not requests:
         return
     starts = _by_operation(events_of(data, "operation-requested", "operation-started"), "writer")
