@@ -22,10 +22,11 @@ from ha_report.history.last_state import resource_location
 
 _REDIS_CONFIGURATIONS = ("/etc/redis.conf", "/etc/redis/redis.conf")  # the agent takes the first that exists
 _REBUILD = r"\bpg_(?:basebackup|rewind)\b.* (?:-D|--pgdata|--target-pgdata)[ =]?{}/?(?: |$)"
+_DRY_RUN = r"\bpg_rewind\b.* (?:--dry-run|-n)(?: |$)"
 
 
 class Erasure(NamedTuple):
-    """A copy that is no longer in its directory."""
+    """A copy that is no longer in its directory, or that a command may have overwritten."""
 
     path: str  # what is missing, or else the directory that is being filled again
     is_missing: bool
@@ -62,7 +63,7 @@ def _may_hold_data(directory: str) -> bool:
 
 @per_cluster
 def erasure_of(data: ClusterData, resource: str, node: str) -> Erasure | None:
-    """Return what shows that the copy of a stopped instance is gone, or has been replaced since it last ran."""
+    """Return what shows that the copy of a stopped instance is gone, or may have been replaced since it last ran."""
     directory = data_directory(data, resource, node)
     if directory is None or node in resource_location(data, resource).running:
         return None
@@ -73,9 +74,19 @@ def erasure_of(data: ClusterData, resource: str, node: str) -> Erasure | None:
     runs = runs_during(data, resource, (START_OF_TIME, END_OF_TIME), FactKind.RAN)
     stopped_us = max((run.span[1] for run in runs if run.node == node), default=END_OF_TIME)
     for command in _commands_on(data, node):
-        if command.time_us > stopped_us and re.search(_REBUILD.format(re.escape(directory)), command.command_text):
+        if command.time_us > stopped_us and _may_overwrite(command.command_text, directory):
             return Erasure(directory, is_missing=False, sources=command.sources, command=command)
     return None
+
+
+def is_directory_gone(data: ClusterData, resource: str, node: str) -> bool:
+    """Say whether nothing is left to save.  A logged command does not prove that: it may have been refused."""
+    erasure = erasure_of(data, resource, node)
+    return erasure is not None and erasure.is_missing and erasure.path == data_directory(data, resource, node)
+
+
+def _may_overwrite(command: str, directory: str) -> bool:
+    return bool(re.search(_REBUILD.format(re.escape(directory)), command)) and not re.search(_DRY_RUN, command)
 
 
 def _removal_of(data: ClusterData, node: str, path: str) -> Change | None:

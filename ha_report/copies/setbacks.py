@@ -11,7 +11,7 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, REPLICA_CONNECTS, SETT
 from ha_report.copies.agent_tables import DRBD, GALERA, HANA, REDIS
 from ha_report.copies.attributes import AttributeValue, attribute_history
 from ha_report.copies.copy_runs import running_nodes, runs_during
-from ha_report.copies.directories import erasure_of
+from ha_report.copies.directories import is_directory_gone
 from ha_report.copies.model import BROKEN, Copy, CopyState
 from ha_report.copies.redis_restarts import last_restart
 from ha_report.copies.replicated import replicated_resources
@@ -60,11 +60,11 @@ def setbacks_of(data: ClusterData, resource: str) -> list[Setback]:
 
 
 def remaining_holders(data: ClusterData, setback: Setback) -> list[str]:
-    """Return the nodes whose data has not been replaced since a setback."""
+    """Return the nodes whose data is not known to have been replaced since a setback."""
     return [
         node
         for node in setback.holders
-        if not _has_rejoined(data, setback, node) and not erasure_of(data, setback.resource, node)
+        if not _has_rejoined(data, setback, node) and not is_directory_gone(data, setback.resource, node)
     ]
 
 

@@ -237,6 +237,26 @@ def test_a_copy_that_was_erased_or_is_being_rebuilt_is_not_the_current_one(tmp_p
     assert "only current data" not in steps
 
 
-def test_a_backup_to_another_directory_erases_nothing(tmp_path):
-    [warning] = warnings(tmp_path, crashed(sudo(700, "root", "/usr/bin/pg_basebackup -D /srv/db2")))
+@pytest.mark.parametrize(
+    "command", ["pg_basebackup -D /srv/db2", "pg_rewind --dry-run -D /srv/db", "pg_rewind -D /srv/db -n"]
+)
+def test_a_dry_run_or_a_backup_to_another_directory_erases_nothing(tmp_path, command):
+    [warning] = warnings(tmp_path, crashed(sudo(700, "root", f"/usr/bin/{command}")))
     assert warning.kind is DataRisk.ONLY_COPY
+
+
+@pytest.mark.parametrize(
+    ("command", "files", "holders"),
+    [
+        ("pg_rewind --dry-run -D /srv/db", {}, ("node01",)),
+        ("pg_rewind -D /srv/db", {}, ("node01",)),
+        ("pg_basebackup -D /srv/db", {}, ("node01",)),
+        ("reseed", paths("/srv/db/PG_VERSION"), ("node01",)),
+        ("reseed", paths("/srv/db"), ()),
+    ],
+)
+def test_a_newer_copy_is_saved_unless_its_directory_is_gone(tmp_path, command, files, holders):
+    with logs(tmp_path, stale_pgsql(later=[sudo(800, "root", f"/usr/bin/{command}")]) | files) as data:
+        [warning] = data_warnings(data)
+        saved = tuple(step.node for step in protecting_steps(data) if step.startswith("$ cp -aL /srv/db "))
+    assert warning.nodes == saved == holders
