@@ -1,7 +1,8 @@
 """Steps that show where a shell agent fails if it gives no reason.
 
 Sources: ocf_start_trace() in ocf-shellfuncs of resource-agents; do_trace() in crmsh/ui_resource.py.  Pacemaker runs a
-monitor anew when its definition changes, but restarts the resource when that of its start or a parameter does.
+monitor anew when its definition changes, but restarts the resource when a parameter changes, or the definition of its
+start, promote or migrate_from.
 """
 
 from collections.abc import Iterator
@@ -48,7 +49,7 @@ def _steps_to_trace(data: ClusterData, failure: Failure) -> Iterator[str]:
         )
         return
     if "crm" in shells(data):
-        restarts = operation == "start"
+        restarts = operation != "monitor"
         switch_on = f"crm resource trace {quote(resource)} {quote(operation)}"
         switch_off = f"crm resource untrace {quote(resource)} {quote(operation)}"
     else:  # pcs cannot set it for one operation
@@ -58,7 +59,7 @@ def _steps_to_trace(data: ClusterData, failure: Failure) -> Iterator[str]:
     if restarts:
         yield Phrase(
             "The agent gave no reason, so trace its next {operation} into {folder}. Switching the trace on, and later off"
-            " with {command}, restarts {resource} wherever it runs:",
+            " with {command}, can restart {resource} wherever it runs:",
             command=switch_off,
             **words,
         )

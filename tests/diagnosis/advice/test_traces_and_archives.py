@@ -30,6 +30,8 @@ def tracing(finding):
     [
         ([failed(900)], "crmsh", "crm resource trace shop monitor", "changes"),
         (started(900, result="error"), "crmsh", "crm resource trace shop start", "interrupts"),
+        ([failed(900).replace("monitor", "promote")], "crmsh", "crm resource trace shop promote", "interrupts"),
+        ([failed(900).replace("monitor", "stop")], "crmsh", "crm resource trace shop stop", "interrupts"),
         (
             [failed(900)],
             "pcs",
