@@ -26,7 +26,6 @@ _IMPORTANCE = (
     Aspect.DIFFERS,
     Aspect.CHANGED,
     Aspect.OPEN,
-    Aspect.IMPACT,
     Aspect.MEANING,
     Aspect.RULED_OUT,
 )
@@ -79,7 +78,7 @@ def _title_rows(headline: Headline, terminal: Terminal) -> list[str]:
 
 def _explanation_rows(headline: Headline, terminal: Terminal, room: int) -> list[str]:
     """Return the parts of the explanation in at most `room` rows; the less important ones are cut first."""
-    groups = labelled_parts(headline)
+    groups = [group for group in labelled_parts(headline) if group.aspect is not Aspect.IMPACT]  # see the state
     texts = [_labelled_text(group, terminal) if headline.finding else terminal.say.text(group.text) for group in groups]
     order = sorted(range(len(groups)), key=lambda number: _IMPORTANCE.index(groups[number].aspect))
     shown: list[list[str]] = [[] for _ in groups]

@@ -54,6 +54,8 @@ def _still_running_lines(data: ClusterData, state: ServiceState, told: Incident 
         or any(outage.trouble == "not monitored" for outage in state.outages)
     ):
         return
+    if told and told.downtimes and not state.outages:  # all run again, so a list of some would mislead
+        return
     affected = {name for outage in state.outages for name in (outage.name, outage.group)}
     affected.update(told.downtimes if told else ())
     left_out = impaired_resources(data) | (multi_node_resources(data) - {*_promoted_resources(data)})

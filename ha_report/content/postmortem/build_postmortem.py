@@ -63,7 +63,7 @@ def _quiet_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
     return {
         Phrase("Summary"): (
             *paragraph(headline.sentence, details or ""),
-            *bullets([*_state_items(lines), *map(ListItem, answer.data_warnings)]),
+            *bullets([*_state_items(lines), *map(ListItem, answer.data_warnings), *_gap_items(answer)]),
         ),
         Phrase("Planned work"): planned_work_table(data, report),
     }
@@ -91,7 +91,7 @@ def _trouble_sections(data: ClusterData, report: Report) -> dict[str, Blocks]:
             *bullets(ListItem(labelled(label, text)) for label, text in answer.notes),
         ),
         Phrase("Planned work"): planned_work_table(data, report),
-        Phrase("Last known state"): bullets([*_lasting_items(answer), *_state_items(others)]),
+        Phrase("Last known state"): bullets([*_lasting_items(answer), *_state_items(others), *_gap_items(answer)]),
         Phrase("Follow-up actions"): gap(_FOLLOW_UP),
     }
 
@@ -132,6 +132,10 @@ def _lasting_items(answer: Answer) -> Iterator[ListItem]:
     for finding in answer.other_troubles:
         if finding.claim.outages:
             yield ListItem(labelled(Phrase("Also found"), with_certainty(finding.title, finding)))
+
+
+def _gap_items(answer: Answer) -> Iterator[ListItem]:
+    return (ListItem(labelled(Phrase("Note"), text)) for text in answer.gaps)
 
 
 def _scope_sentences(report: Report) -> Iterator[str]:

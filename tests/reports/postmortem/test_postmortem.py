@@ -8,7 +8,7 @@ import pytest
 
 from ha_report import demo
 from ha_report.content.build_report import build_report
-from ha_report.content.postmortem.blocks import MAX_ITEMS, Item, bullets
+from ha_report.content.postmortem.blocks import MAX_ITEMS, ListItem, bullets
 from ha_report.content.postmortem.build_postmortem import postmortem_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.results.finding import Aspect, Basis, Claim, Part
@@ -213,7 +213,7 @@ def test_a_clean_up_that_did_not_help_reads_as_a_failed_retry(sections):
 
 def test_a_long_list_counts_the_entries_that_it_omits():
     sentences = [f"web{number} was down." for number in range(MAX_ITEMS + 3)]
-    [block] = bullets(map(Item, sentences))
+    [block] = bullets(map(ListItem, sentences))
     assert [text for (text,) in block.rows] == [*sentences[: MAX_ITEMS - 1], "4 more entries are omitted."]
 
 
@@ -268,3 +268,19 @@ def test_a_home_directory_does_not_give_a_name_away(sections):
     text = "".join(sections([EXPIRED[0], stopped, *EXPIRED[1:4]]).values())
     assert "/home/…/web.pid" in text
     assert "mira" not in text
+
+
+def test_a_file_that_could_not_be_read_is_noted(sections, tmp_path):
+    (tmp_path / "cib.xml").write_text('<cib epoch="3"><configuration><nodes><node id="1" uname="no')
+    assert "could not be read to the end" in sections(FAILOVER)["Last known state"]
+
+
+def test_services_that_all_run_again_are_not_listed_in_part(sections, tmp_path):
+    (tmp_path / "crm_mon.txt").write_text(
+        "Last updated: Mon Nov 23 02:12:00 2026\nCurrent DC: node02 - partition with quorum\n"
+        "2 nodes configured\n2 resources configured\n\nOnline: [ node02 ]\nOFFLINE: [ node01 ]\n\n"
+        " web\t(ocf::heartbeat:Dummy):\tStarted node02\n mail\t(ocf::heartbeat:Dummy):\tStarted node02\n"
+    )
+    state = sections(FAILOVER[:3])["Last known state"]
+    assert "2 of 2 resources running" in state
+    assert "Still running" not in state
