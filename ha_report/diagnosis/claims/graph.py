@@ -12,11 +12,13 @@ from fnmatch import fnmatchcase
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.operations.model import Failure
 from ha_report.cluster.time_tolerances import CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.causes.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incidents.claim_order import are_of_different_incidents, can_follow, quoted_messages, seconds_between
 from ha_report.incidents.claim_subjects import (
     explained_failures,
@@ -26,6 +28,8 @@ from ha_report.knowledge.confidence import finding_rank
 from ha_report.results.finding import Finding, Topic
 
 Claims = Mapping[int, Finding]
+
+_SIGNED_MESSAGE = lazy_compile(r" \S+ [\w.-]+\[\d+\]: .+")  # from the host name on
 
 
 class Relation(Enum):
@@ -103,13 +107,19 @@ def covered_message_edges(claims: Claims) -> Iterator[Edge]:
 
 
 def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
-    if message.evidence and message.evidence[0] in error.evidence:
+    if message.evidence and any(_is_same_message(message.evidence[0], line) for line in error.evidence):
         return True
     if not any(fnmatchcase(error.rule, pattern) for pattern in causes):
         return False
     if not (error.time and message.time):
         return not are_of_different_incidents(error, message)
     return can_follow(error, message, CONSEQUENCE_PRECEDES_S)
+
+
+def _is_same_message(line: Evidence, other: Evidence) -> bool:
+    """Say whether two lines are one message of one process, such as in the journal and in rsyslog's file."""
+    signed = _SIGNED_MESSAGE.search(line.text)
+    return line == other or bool(signed and other.text.endswith(signed[0]))
 
 
 def preceding_monitor_edges(data: ClusterData, claims: Claims) -> Iterator[Edge]:
