@@ -117,6 +117,7 @@ PROBLEMS_TOGETHER = 600 * SECOND  # problems this close belong together
 PLAN_REPEATED = 60 * SECOND  # the scheduler plans again after each change, until the action is done
 USUAL_AGENT_RUN = 10 * SECOND  # an agent logs its errors during the operation, which seldom takes longer
 LONG_AGO = 24 * 3600 * SECOND  # a finding this long before the end of the logs is history
+CURRENT_MESSAGE = 60 * SECOND  # `status` quotes an unknown error that is at most this old
 AROUND_INCIDENT = 10 * SECOND  # shown before and after an incident
 
 # Causes

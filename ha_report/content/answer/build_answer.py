@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import Evidence
 from ha_report.content.answer.headline import finding_on_fault, headline_of, sequels_of
 from ha_report.content.answer.healthy_headline import has_logs, no_failure_headline
 from ha_report.content.answer.plan import AccountSteps, plan_of, restores_service
@@ -28,13 +29,14 @@ def short_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     """Return the state and the causes, which is all that a monitoring plugin prints."""
     incident = choice.subject.incident
     headline = headline_of(data, choice.subject) or no_failure_headline(data, choice.considered, findings, state)
+    sequels = tuple(sequels_of(data, choice.subject, headline.finding))
     answer = Answer(
         incident=incident.number if incident else None,
         state_lines=_state_lines(data, state, headline, incident),
         risk_lines=remaining_risk_lines(data, state, incident),
         headline=headline,
-        sequels=tuple(sequels_of(data, choice.subject, headline.finding)),
-        other_troubles=_other_troubles(data, choice, headline),
+        sequels=sequels,
+        other_troubles=_other_troubles(data, choice, headline, sequels),
     )
     return _with_ways_back(answer, choice)
 
@@ -97,19 +99,23 @@ def _may_not_serve(data: ClusterData, finding: Finding | None) -> bool:
     return finding.node in resource_location(data, finding.resource).running
 
 
-def _other_troubles(data: ClusterData, choice: Choice, headline: Headline) -> tuple[Finding, ...]:
+def _other_troubles(
+    data: ClusterData, choice: Choice, headline: Headline, sequels: Sequence[Sequel]
+) -> tuple[Finding, ...]:
     """Return the causes of the other troubles that go on.  If nothing is the headline, any finding may be the clue."""
     if choice.subject == Subject() and not headline.is_healthy:
         return tuple(each for each in choice.considered if not each.claim.is_about_future)
     own = set(map(id, choice.subject.findings))
     causes = (finding for subject in choice.others for finding in _main_causes(data, subject))
-    new = (finding for finding in causes if id(finding) not in own and not _is_quoted_by(headline, finding))
+    shown = {*headline.evidence, *(line for sequel in sequels for line in sequel.finding.evidence)}
+    new = (finding for finding in causes if id(finding) not in own and not _rests_on(finding, shown))
     return tuple({id(finding): finding for finding in new}.values())
 
 
-def _is_quoted_by(headline: Headline, finding: Finding) -> bool:
-    """Say whether a warning rests on a line that is already the proof of the headline."""
-    return finding.claim.is_live_warning and not set(finding.evidence).isdisjoint(headline.evidence)
+def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:
+    """Say whether a warning rests on a line that already proves the headline or what followed it."""
+    is_mere_warning = finding.claim.is_live_warning or (finding.severity == "warning" and not finding.remedy)
+    return is_mere_warning and not shown.isdisjoint(finding.evidence)
 
 
 def _main_causes(data: ClusterData, subject: Subject) -> list[Finding]:

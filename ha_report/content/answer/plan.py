@@ -1,7 +1,7 @@
 """Merges the steps of an incident into one plan: protect the data, restore the service, fix the cause, verify."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from itertools import chain, dropwhile
+from itertools import chain, dropwhile, takewhile
 from typing import NamedTuple
 
 from ha_report.results.finding import Basis, Finding, Topic
@@ -54,11 +54,22 @@ class _Remedy:
         while start and body[start - 1].kind == "restore":
             start -= 1
         self.preparing, self.restoring = body[:start], body[start:end]
-        if finding.claim.topic is Topic.LOST_NODE:  # the search for why it was lost can wait
-            self.preparing = list(dropwhile(lambda step: not step.commands, self.preparing))
+        if finding.claim.topic is Topic.LOST_NODE and self.restoring:  # the search for why it was lost can wait
+            self.preparing = list(dropwhile(_has_no_command, self.preparing))
+            by_hand = takewhile(_has_no_command, body[end:])  # such as switching it on
+            self.restoring += [
+                step._replace(kind="restore", restores_only_nodes=finding.restores_only_nodes) for step in by_hand
+            ]
 
     def of_kind(self, kind: str) -> list[PlannedStep]:
         return [step for step in self._steps if step.kind == kind]
+
+    @property
+    def only_looks_for_cause(self) -> bool:
+        """Whether the preparation is needless once another finding names the cause."""
+        if self.finding.basis.names_cause or self.finding.claim.topic is Topic.LOST_NODE:
+            return False
+        return all(map(_only_reads, self.preparing))
 
     @property
     def is_quick(self) -> bool:
@@ -77,8 +88,7 @@ def _way_back(remedies: Sequence[_Remedy], undoing: Sequence[PlannedStep]) -> It
         steps += _removal_of_causes(remedies, [each.finding for each in repaired])
     is_explained = any(each.finding.basis.names_cause for each in repaired)
     for each in repaired:
-        is_search = is_explained and not each.finding.basis.names_cause and all(map(_only_reads, each.preparing))
-        steps += [] if is_search else each.preparing  # nobody need look for a cause that another finding names
+        steps += [] if is_explained and each.only_looks_for_cause else each.preparing
     steps += _with_equal_sentences_joined([step for each in repaired for step in each.restoring])
     yield from (step._replace(kind="restore") for step in steps)
     for each in restoring:
@@ -126,6 +136,10 @@ def _is_release(command: str) -> bool:
 def _lack_of_urgency(finding: Finding) -> tuple[bool, bool]:
     """Put first what is not over, and then what the logs point to before the search for a cause."""
     return finding.claim.over_us is not None, finding.basis is Basis.NONE
+
+
+def _has_no_command(step: PlannedStep) -> bool:
+    return not step.commands
 
 
 def _only_reads(step: PlannedStep) -> bool:

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.operations.model import Failure
-from ha_report.cluster.time_tolerances import LONG_AGO, QUICK_RECOVERY
+from ha_report.cluster.time_tolerances import CURRENT_MESSAGE, LONG_AGO, QUICK_RECOVERY
 from ha_report.content.answer.healthy_headline import is_healthy, signs_of_trouble
 from ha_report.content.answer.remaining_risks import resources_without_replica
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -93,7 +93,7 @@ class _Candidates:
         self._outside = {
             id(finding): Subject(None, [finding])
             for finding in by_number.get(None, ())
-            if asked_us is None or (finding.claim.over_us or asked_us) >= asked_us
+            if asked_us is None or _is_current(finding, asked_us)
         }
         self._all_findings = findings
         self.findings = [each for each in findings if self._subject_of(each) and not is_outdated(data, each)]
@@ -189,6 +189,13 @@ def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Findi
         return True
     failures = (_failures_by_fact(data).get(fact.id) for fact in incident.troubles)
     return any(failure and not is_cleaned_up(data, failure) for failure in failures)
+
+
+def _is_current(finding: Finding, asked_us: int) -> bool:
+    """Say whether a trouble was not over.  Nothing ends a message of unknown meaning, so only its age counts."""
+    if finding.claim.depth is Depth.QUOTATION and finding.time:
+        return asked_us - microseconds(finding.time) <= CURRENT_MESSAGE
+    return (finding.claim.over_us or asked_us) >= asked_us
 
 
 @per_cluster

@@ -86,3 +86,11 @@ def test_a_step_stands_once_although_only_one_finding_names_its_machine():
     start = "Start the cluster on a:", Command("systemctl start pacemaker", "changes")
     lost, waiting = (Finding(node=node, remedy=start, restore=start) for node in ("a", None))
     assert commands(lost, waiting) == [("restore", "pacemaker")]
+
+
+def test_a_lost_node_is_checked_before_it_is_started_although_another_finding_names_a_cause():
+    start = "If it responds, start the cluster:", Command("systemctl start pacemaker", "changes")
+    remedy = "Does it respond?", Command("ping a"), *start, "If not, switch it on.", "Why?", Command("last -x")
+    lost = Finding(node="a", remedy=remedy, restore=start, claim=Claim(Topic.LOST_NODE, basis=Basis.NONE))
+    plan = plan_of([lost, failure("b")], (), AccountSteps())
+    assert [step.sentence for step in plan if step.kind == "restore"][:3] == [remedy[0], start[0], remedy[4]]
