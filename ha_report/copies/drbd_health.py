@@ -86,22 +86,30 @@ def is_device_of(data: ClusterData, device: str, resource: str) -> bool:
 def diskless_nodes(data: ClusterData, resource: str) -> frozenset[str]:
     """Return the nodes that may have no disk by design, such as a tiebreaker.
 
-    The kernel logs them as Diskless, too.  So these are the ones for which no line or status shows that they have a disk.
+    The kernel logs them as Diskless, like a peer whose disk failed earlier.  So these are the ones that are never seen with
+    a disk, if a status calls them clients, or if the node that saw them has another peer with a disk.
     """
-    without_disk: set[str] = set()
+    without_disk: set[tuple[str, str | None]] = set()  # each with the node that saw it
     with_disk: set[str] = set()
+    clients: set[str] = set()
     for event in events_of(data, "drbd-peer-disk"):
         change = _PEER_DISK_CHANGE.search(event.text)
         if change and event.node and is_device_of(data, str(event.reason), resource):
-            states = set(change.groups()) - {"DUnknown"}
-            (without_disk if states <= {"Diskless"} else with_disk).add(event.node)
-    for _, row in drbd_connections(data):
-        if row.peer and row.peer_disk is None and is_connected(row) and is_device_of(data, row.device, resource):
-            without_disk.add(row.peer)
+            if set(change.groups()) <= {"DUnknown", "Diskless"}:
+                without_disk.add((event.node, event.writer))
+            else:
+                with_disk.add(event.node)
+    for node, row in drbd_connections(data):
+        if row.peer and is_device_of(data, row.device, resource):
+            if row.is_peer_client:
+                clients.add(row.peer)
+            elif row.peer_disk is None and is_connected(row):
+                without_disk.add((row.peer, node))
     with_disk.update(
         disk.node for disk in reported_disks(data) if disk.node and is_device_of(data, disk.device, resource)
     )
-    return frozenset(without_disk - with_disk)
+    clients.update(peer for peer, witness in without_disk if with_disk - {witness})
+    return frozenset(clients - with_disk)
 
 
 def is_numbered(device: str) -> bool:

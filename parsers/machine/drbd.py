@@ -77,6 +77,8 @@ def _with_fields(row: DrbdConnection, line: str, source: Source) -> DrbdConnecti
             row = row._replace(paused_by=value)
         elif name == "replication" and value != "Established":
             row = row._replace(replication=row.replication or value)
+        elif name == "peer-client" and value == "yes":
+            row = row._replace(is_peer_client=True)
         elif _overrides_disk_state(name, row.disk):
             row = row._replace(disk=state, disk_source=source)
         elif name.startswith("peer-") and _overrides_disk_state(name.removeprefix("peer-"), row.peer_disk):

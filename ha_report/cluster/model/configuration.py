@@ -131,6 +131,7 @@ class Constraint(NamedTuple):
     resources: tuple[str, ...]  # ids, in order
     node: str | None  # of a location constraint; None if its rule names several
     source: Source
+    is_score_assumed: bool = False  # crm_mon's text lists any negative score, without its value
 
 
 BANS_OF_STATUS = "crm_mon"  # the format of a configuration that has only the bans that a status lists
@@ -349,6 +350,7 @@ class DrbdConnection(NamedTuple):
     status_source: Source | None = None  # the line of the resource, which the rows of all its peers share
     paused_by: str | None = None  # what holds up the synchronization: "user", "peer", "dependency"
     out_of_sync_kib: int = 0
+    is_peer_client: bool = False  # peer-client:yes, so the peer is diskless by design
 
 
 class DrbdResource(NamedTuple):
