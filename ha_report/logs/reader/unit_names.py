@@ -24,6 +24,12 @@ _JOB = lazy_compile(
 )
 _RESULT = lazy_compile(r"(?P<unit>[\w@.:-]+\.service): (?:Succeeded\.|Deactivated successfully\.|Failed with result)")
 _ENDING_VERBS = ("Started", "Finished", "Stopped", "Failed to start")
+# Sockets, targets, slices and automounts can begin with "Starting", too, but each type has its own words for the end.
+_OTHER_END = lazy_compile(
+    r"(?:Listening on|Failed to listen on|Closed|Reached target|Stopped target|Created slice|Removed slice|Mounted"
+    r"|Failed to mount|Set up automount|Failed to set up automount|Activated swap|Failed to activate swap|Found device"
+    r"|Timed out starting|Dependency failed for|Assertion failed for) (?P<description>.{1,200}?)\.{1,3}"
+)
 
 
 def with_units(
@@ -60,7 +66,7 @@ def _units_by_results(messages: Sequence[LogMessage]) -> dict[str, str]:
 
 
 def _long_jobs(messages: Iterable[LogMessage]) -> set[str]:
-    """Return the descriptions of the units whose start took long, or did not end."""
+    """Return the descriptions of the services whose start took long, or did not end."""
     began_us: dict[str, int] = {}
     long_jobs = set()
     for message in messages:
@@ -69,4 +75,6 @@ def _long_jobs(messages: Iterable[LogMessage]) -> set[str]:
             began_us[description] = message.time_us
         elif verb in _ENDING_VERBS and message.time_us - began_us.pop(description, message.time_us) >= LONG_UNIT_JOB:
             long_jobs.add(description)
+        elif end := _OTHER_END.fullmatch(message.text, 0, MAX_QUOTE_LENGTH):
+            began_us.pop(end["description"], None)
     return long_jobs | began_us.keys()
