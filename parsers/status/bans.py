@@ -74,4 +74,6 @@ def _is_plain_ban(ban: _Ban, running: set[str]) -> bool:
 def _constraint(ban: _Ban, file: str) -> Constraint:
     role = "role=Promoted " if ban.is_for_promoted_role else ""
     text = f"location {ban.id} {ban.resource} {role}-inf: {ban.node}"
-    return Constraint(ban.id, "location", "-INFINITY", text, (ban.resource,), ban.node, Source(file, ban.line))
+    is_score_assumed = ban.score is None and not ban.id.startswith(_INFINITE_BAN_PREFIXES)
+    source = Source(file, ban.line)
+    return Constraint(ban.id, "location", "-INFINITY", text, (ban.resource,), ban.node, source, is_score_assumed)

@@ -3,6 +3,7 @@
 import pytest
 
 from ha_report.cluster.config.constraint_graph import constraints, is_for_promoted_role
+from ha_report.diagnosis.engine import findings_of
 from tests.support.cluster_data import data_of
 
 STATUS = """\
@@ -59,3 +60,13 @@ def test_a_configuration_comes_before_the_list(tmp_path):
 def test_the_list_of_an_earlier_status_does_not_count(tmp_path):
     later = STATUS.format(clock="11:00:00", ban="").partition("Negative")[0]
     assert bans_in(tmp_path, earlier=STATUS.format(clock="10:00:00", ban=BAN), later=later) == []
+
+
+@pytest.mark.parametrize(("second_id", "confidence"), [("cli-ban-web-on-blue", "certain"), ("avoid-blue", "likely")])
+def test_an_entry_without_a_score_is_certain_only_if_its_id_tells_the_score(tmp_path, second_id, confidence):
+    bans = f"{BAN}\n  * {second_id}\tprevents web from running on blue"
+    (tmp_path / "status.txt").write_text(STATUS.format(clock="10:00:00", ban=bans))
+    with data_of(tmp_path) as data:
+        first = findings_of(data)[0]
+    assert "banned from" in first.title
+    assert first.confidence == confidence

@@ -101,6 +101,8 @@ def finding_on_obstacles(data: ClusterData, names: list[str], blocking: Obstacle
         sources.append(property_source(data, "node-health-strategy"))
         if not properties_of(data):  # without node-health-strategy, health has no effect
             why, confidence = Phrase("most likely because {why}", why=why), LIKELY
+    if _rests_on_assumed_score(data, blocking):
+        confidence = LIKELY
     finding = not_started_finding(
         data,
         names,
@@ -111,6 +113,12 @@ def finding_on_obstacles(data: ClusterData, names: list[str], blocking: Obstacle
         confidence=confidence,
     )
     return finding._replace(parts=blocking.parts(data, why))
+
+
+def _rests_on_assumed_score(data: ClusterData, blocking: Obstacles) -> bool:
+    """Say whether one of the bans may be a mere preference."""
+    assumed = {row.source for row in constraints(data, "location") if row.is_score_assumed}
+    return any((root.file, root.line) in assumed for root in blocking.roots)
 
 
 def _reasons_clause(data: ClusterData, blocking: Obstacles) -> str:
