@@ -4,6 +4,8 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
 
+UNSURE_MAJORITY = "unsure-majority"  # the kind of an obstacle to a promotion, not to a start
+
 
 class FailoverObstacle(NamedTuple):
     """Why a failover fails, or may fail."""

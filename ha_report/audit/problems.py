@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.audit.failover_obstacle import FailoverObstacle
+from ha_report.audit.failover_obstacle import UNSURE_MAJORITY, FailoverObstacle
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import OcfRc
@@ -213,6 +213,8 @@ def _consequence_clause(draft: _Draft) -> str:
             **words,
         )
     nodes = listed(cause.node for cause in first.causes if cause.node)
+    if any(cause.kind == UNSURE_MAJORITY for cause in first.causes):
+        return Phrase("{services} may not be promoted on {node}", services=names, node=nodes)
     if any(cause.kind in _OBSTACLES_AFTER_START for cause in first.causes):
         return Phrase("{services} may not work on {node}", services=names, node=nodes)
     return Phrase("{services} may fail to start on {node}", services=names, node=nodes)

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
-from ha_report.audit.agent_decisions import AgentDecision, decision_of_agent
+from ha_report.audit.agent_decisions import AgentDecision, decision_of_agent, doubt_about_promotion
 from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.audit.simulated_cluster import Baseline, Instance, instances_of
 from ha_report.audit.untested_needs import untested_takeovers
@@ -53,9 +53,10 @@ def simulate(
         running = {top.id: instances_of(after, top) for top in after.cluster.resources if baseline.running.get(top.id)}
         previous_count = len(start_obstacles) + len(decisions)
         for service, instances in running.items():
-            if service not in decisions and (decision := decision_of_agent(data, baseline.running[service], instances)):
+            before = baseline.running[service]
+            if service not in decisions and (decision := decision_of_agent(data, baseline.cluster, before, instances)):
                 decisions[service], root = decision, decision.applied_to(root)
-            for instance in _newly_started(baseline.running[service], instances):
+            for instance in _newly_started(before, instances):
                 obstacle = _first_certain_obstacle(obstacles_to_start(data, instance, instance.node))
                 if obstacle is not None and obstacle not in start_obstacles:
                     failed.setdefault(service, []).append(obstacle)
@@ -179,9 +180,12 @@ def _predict_start(data: ClusterData, new: list[Instance]) -> StartPrediction | 
 def possible_obstacles(
     baseline: Baseline, data: ClusterData, result: SimulationResult, service: str
 ) -> Iterator[FailoverObstacle]:
-    """Yield what may keep a service from starting where it ends up."""
-    for instance in _newly_started(baseline.running[service], result.running[service]):
+    """Yield what may keep a service from starting, or from being promoted, where it ends up."""
+    before, after = baseline.running[service], result.running[service]
+    for instance in _newly_started(before, after):
         yield from obstacles_to_start(data, instance, instance.node) or ()
+    if doubt := doubt_about_promotion(data, baseline.cluster, before, after):
+        yield doubt
 
 
 def is_tie(after: SchedulerResult, instance: Instance) -> bool:

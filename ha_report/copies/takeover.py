@@ -23,10 +23,10 @@ def competes_after_loss(data: ClusterData, resource: str, node: str) -> bool:
     return True
 
 
-def lacks_majority(data: ClusterData, resource: str, running: int, total: int) -> bool:
-    """Say whether too few of its replicas run for SQL Server's agent to promote one.
+def needs_majority(data: ClusterData, resource: str) -> bool:
+    """Say whether an agent promotes a replica only if most replicas report their state.
 
-    It needs the sequence numbers of most synchronous and configuration-only replicas: promote() of ag-helper.  This
-    counts asynchronous ones, too, as no file tells them from configuration-only ones.
+    SQL Server's needs the sequence numbers of most synchronous and configuration-only replicas of the availability
+    group, whether they run or not: promote() of ag-helper.
     """
-    return replicated_resources(data).get(resource) is MSSQL and running <= total // 2
+    return replicated_resources(data).get(resource) is MSSQL

@@ -50,6 +50,37 @@ def test_sql_server_fails_over_only_if_a_majority_of_its_replicas_remain(tmp_pat
     assert ("to be promoted on node02" in text) is not is_refused
 
 
+@pytest.mark.parametrize(("third_score", "is_open"), [(10, False), ("-INFINITY", True)])
+def test_a_majority_that_may_rest_on_an_asynchronous_replica_gets_a_caveat(tmp_path, third_score, is_open):
+    text = output(tmp_path, cib('provider="mssql" type="ag"', (20, 10, third_score)), "audit", "--all")
+    assert ("db-clone may not be promoted on node02" in text) is is_open
+    assert ("availability mode on node03" in text) is is_open
+
+
+@pytest.mark.parametrize(
+    ("scores", "constraint", "count"),
+    [
+        ((20, 10), "", "1 of 3"),
+        ((20, 10, 10), "", "2 of 4"),
+        ((20, 10), '<rsc_location id="never" rsc="db-clone" node="node09" score="-INFINITY"/>', "1 of 2"),
+    ],
+)
+def test_a_replica_on_an_absent_node_counts_toward_the_total(tmp_path, scores, constraint, count):
+    [xml] = cib('provider="mssql" type="ag"', scores)["cib.xml"]
+    xml = xml.replace("</nodes>", '<node id="9" uname="node09"/></nodes>')
+    xml = xml.replace(
+        "</status>", '<node_state id="9" uname="node09" in_ccm="false" crmd="offline" expected="down"/></status>'
+    )
+    xml = xml.replace("<constraints/>", f"<constraints>{constraint}</constraints>")
+    xml = xml.replace(
+        "<crm_config/>",
+        '<crm_config><cluster_property_set id="c"><nvpair id="q" name="no-quorum-policy" value="ignore"/></cluster_property_set></crm_config>',
+    )
+    text = output(tmp_path, {"cib.xml": [xml]}, "audit", "--all")
+    assert f"only {count} would" in text
+    assert ("Get db running on node09 again" in text) is not bool(constraint)
+
+
 @pytest.mark.parametrize(
     ("mode", "state", "takes_over"), [("async", ASYNC, True), ("async", "DISCONNECT", False), ("sync", ASYNC, False)]
 )
@@ -79,7 +110,14 @@ def peer_disk(second, node, change):
 @pytest.mark.parametrize(
     ("changes", "gaps"),
     [
-        ([("node03", "DUnknown -> Diskless"), ("node03", "Diskless -> DUnknown")], []),
+        (
+            [
+                ("node02", "DUnknown -> UpToDate"),
+                ("node03", "DUnknown -> Diskless"),
+                ("node03", "Diskless -> DUnknown"),
+            ],
+            [],
+        ),
         ([("node03", "DUnknown -> Diskless"), ("node02", "UpToDate -> DUnknown")], [("node02", ())]),
         ([("node03", "UpToDate -> Failed"), ("node03", "Failed -> Diskless")], [("node03", ("node02",))]),
     ],
@@ -90,6 +128,17 @@ def test_a_drbd_tiebreaker_is_neither_stale_nor_a_spare_unlike_a_failed_disk(tmp
     files = cluster("drbd", "Promoted Unpromoted Unpromoted", log=log, parameters="drbd_resource=r0")
     with logs(tmp_path, files) as data:
         assert [(gap.copy.node, gap.spares) for gap in replication_gaps(data)] == gaps
+
+
+@pytest.mark.parametrize(("client", "stale"), [(None, ["node02"]), ("peer-client:yes", [])])
+def test_a_sole_drbd_peer_without_a_disk_is_stale_unless_it_is_a_client(tmp_path, client, stale):
+    log = [*STARTS, peer_disk(300, "node02", "DUnknown -> Diskless")]
+    files = cluster("drbd", log=log, parameters="drbd_resource=r0")
+    if client:
+        peer = ["  node02 role:Secondary", f"    peer-disk:Diskless {client}"]
+        files["drbd.txt"] = ["r0 role:Primary", "  disk:UpToDate", *peer]
+    with logs(tmp_path, files) as data:
+        assert [gap.copy.node for gap in replication_gaps(data)] == stale
 
 
 def helper(second, operation, text):
@@ -168,9 +217,20 @@ def test_a_command_has_the_port_the_account_and_the_paths_of_its_resource(agent,
     assert getattr(databases, command).fill(**with_client_values(agent, parameters)).text.startswith(beginning)
 
 
-def test_a_replica_whose_position_the_source_lacks_is_saved_and_rebuilt(tmp_path):
-    said = "MariaDB slave io has failed (1236): Got fatal error 1236 from master when reading data from binary log: 'x'"
-    log = [line(600, f"mariadb(db)[8]: ERROR: {said}"), result(601, "start", "db", outcome="error")]
-    with logs(tmp_path, cluster("mariadb", "Stopped Promoted", log=log, parameters="datadir=/srv/db")) as data:
-        steps = " ".join(findings_of(data)[0].remedy)
+def finding_on_error_1236(folder, text):
+    said = "MariaDB slave io has failed (1236): Got fatal error 1236 from master when reading data from binary log:"
+    log = [line(600, f"mariadb(db)[8]: ERROR: {said} '{text}"), result(601, "start", "db", outcome="error")]
+    with logs(folder, cluster("mariadb", "Stopped Promoted", log=log, parameters="datadir=/srv/db")) as data:
+        return findings_of(data)[0]
+
+
+def test_another_text_of_error_1236_leads_to_no_rebuild(tmp_path):
+    finding = finding_on_error_1236(tmp_path, "Binary log is not open'")
+    assert finding.symptom == "mysql-slave-failed"
+    assert not any("Rebuild" in step for step in finding.remedy)
+
+
+@pytest.mark.parametrize("text", ["Error: connecting slave", "Could not find GTID sta", "Client requested master"])
+def test_a_replica_whose_position_the_source_lacks_is_saved_and_rebuilt(tmp_path, text):
+    steps = " ".join(finding_on_error_1236(tmp_path, text).remedy)
     assert steps.index("cp -aL /srv/db ") < steps.index("Rebuild the replica on node01") < steps.index("--cleanup")
