@@ -54,6 +54,9 @@ class BundleDates:
     """Dates all files.  The zone comes from the user, else from the file, its node or the bundle, else it is `local_zone`."""
 
     def __init__(self, files: Sequence[BundleFile], user_zone: tzinfo | None, local_zone: tzinfo) -> None:
+        # An old offset does not tell the zone.  Reading with it still shows its own time as the node wrote it.
+        former_offsets = (file.former_offset_s for file in files if file.former_offset_s is not None)
+        local_zone = next(map(fixed_zone, former_offsets), local_zone)
         self.files = [DatedFile(file, user_zone or local_zone) for file in files]
         self._user_zone, self._local_zone = user_zone, local_zone
         self._logs = [dated for dated in self.files if dated.file.log is not None]

@@ -69,6 +69,7 @@ class BundleFile:
     log: ParsedLog | None = None  # None if it is not read as a log
     has_snapshot: bool = False  # it contains crm_mon text, or is an XML document with a snapshot
     clues: DateClues = field(default_factory=DateClues)
+    former_offset_s: int | None = None  # of a time long before its status
     layout_node: str | None = None  # its node according to the bundle's layout
     aliases: Mapping[str, str] = field(default_factory=dict)  # the cluster's names for the hosts of its lines
     restored: RestoredText | None = None  # its text, if the file is not plain text
@@ -313,8 +314,11 @@ def add_text_clues(file: BundleFile) -> None:
 def _add_clues_of_head(file: BundleFile) -> None:
     if file.input.skipped is None and (file.log is None or file.log.first is None or file.has_snapshot):
         file.clues.add([latest_date(file.head)], [])
-    if file.has_snapshot and file.input.format != "cib":
-        file.clues.add([], [offset_in_status(file.head)])
+    if file.has_snapshot and file.input.format != "cib" and (offset := offset_in_status(file.head)):
+        if offset.is_recent:
+            file.clues.add([], [offset.seconds])
+        else:
+            file.former_offset_s = offset.seconds
     if file.restored is not None:
         file.clues.add(file.restored.export.dates, file.restored.export.offsets)
     if file.input.format is None and file.head:

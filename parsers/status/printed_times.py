@@ -8,10 +8,11 @@ actions of Pacemaker 2.0.3 to 2.1.1, and XML, ISO 8601 with a zone ("2022-04-20 
 
 import re
 from datetime import datetime, timedelta, timezone, tzinfo
+from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import MONTH_NAMES, microseconds
-from parsers.text.dates import offset_s
+from ha_report.times import MONTH_NAMES, SECOND, microseconds
+from parsers.text.dates import latest_date, offset_s
 
 # The weekday is not read, as it is often wrong where somebody changed the dates.
 CTIME = r"(?:\w{3},?\s+)?(?P<month>[A-Z][a-z]{2})\s+(?P<day>\d{1,2})\s+(?P<clock>\d{1,2}:\d\d:\d\d)(?:\s+(?P<zone>UTC|GMT|[A-Z]{3,5}))?\s+(?P<year>\d{4})"
@@ -21,6 +22,7 @@ _TIME_WITH_OFFSET = lazy_compile(
     r"""(?:(?:last-(?:rc-change|run|failed|successful)|last_updated|completed)=["']|last updated | at )"""
     r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)(?:\.\d{1,9})?(?: (?=[+-]))?(Z|[+-]\d\d:\d\d)"
 )
+_OFFSET_HOLDS_FOR = 2 * 86_400 * SECOND
 
 UNIT_MS = {"d": 86_400_000, "h": 3_600_000, "m": 60_000, "min": 60_000, "s": 1000, "ms": 1}
 DURATION = lazy_compile(r"(\d{1,9}(?:\.\d{1,9})?)\s*(ms|min|[dhms])(?![a-z])")
@@ -40,10 +42,22 @@ def read_time(text: str | None, zone: tzinfo) -> int | None:
         return None
 
 
-def offset_in_status(text: str) -> int | None:
-    """Return the seconds east of UTC of the latest time that a status prints with its zone, which is that of the node."""
+class PrintedOffset(NamedTuple):
+    """The offset of a time in a status, which is that of the node at that time."""
+
+    seconds: int | None  # east of UTC
+    is_recent: bool  # if not, summer time may have begun or ended before the status was taken
+
+
+def offset_in_status(text: str) -> PrintedOffset | None:
+    """Return the offset of the latest time that a status prints with its zone."""
     times = _TIME_WITH_OFFSET.findall(text)
-    return offset_s(max(times)[1]) if times else None
+    if not times:
+        return None
+    printed, offset = max(times)
+    printed_us, status_us = read_time(printed, timezone.utc), latest_date(text)
+    age_us = status_us - printed_us if status_us and printed_us else 0
+    return PrintedOffset(offset_s(offset), is_recent=age_us <= _OFFSET_HOLDS_FOR)
 
 
 def epoch_us(text: str | None) -> int | None:
