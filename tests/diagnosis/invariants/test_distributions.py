@@ -10,10 +10,11 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from ha_report.knowledge.confidence import rank_of
+from ha_report.times import instant
 from tests.diagnosis.invariants.distributions import DISTRIBUTIONS, reworded, rewrite
 from tests.diagnosis.invariants.other_zones import in_zone
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES
-from tests.incidents.agreement import disagreement, is_vague, listing_of
+from tests.incidents.agreement import SLACK_S, disagreement, is_vague, listing_of
 from tests.support.all_cases import Diagnosed, case_parameter
 from tests.support.cluster_data import data_of, set_date, unpack_archives
 from tests.support.known_failures import listed_in
@@ -23,7 +24,8 @@ KNOWN = listed_in("known_distribution_differences.txt")
 # The abbreviation of the first is ambiguous, and its offset is no whole hour.
 ZONES = ZoneInfo("Asia/Kolkata"), ZoneInfo("America/Los_Angeles")
 # A finding's time can be the lower bound of an outage, which may widen.  The bounds are compared with the incidents.
-TIME_SLACK = timedelta(minutes=1)
+LOWER_BOUND_SLACK = timedelta(minutes=1)
+TIME_SLACK = timedelta(seconds=SLACK_S)
 JOB = re.compile(r'(?:after|while) (?:\S+\.service|"[^"]+") (?:started|was running)')
 
 
@@ -43,23 +45,36 @@ def subject(finding):
     return finding.resource, finding.node
 
 
+def is_at_same_time(before, after, lower_bounds):
+    if not (before.time and after.time):
+        return True
+    is_lower_bound = any(abs(after.time - bound) <= TIME_SLACK for bound in lower_bounds)
+    return -TIME_SLACK <= before.time - after.time <= (LOWER_BOUND_SLACK if is_lower_bound else TIME_SLACK)
+
+
+def lower_bounds_in(listing):
+    """Return the earliest beginnings of the incidents whose beginning is not known exactly."""
+    begins = (incident.begin for incident in listing.incidents)
+    return [instant(begin.earliest_us) for begin in begins if begin.earliest_us not in (None, begin.latest_us)]
+
+
 def is_same(before, after):
-    is_at_same_time = not (before.time and after.time) or abs(before.time - after.time) <= TIME_SLACK
     kinds = [(each.rule, each.symptom, each.severity, subject(each)) for each in (before, after)]
-    return kinds[0] == kinds[1] and is_at_same_time and rank_of(after.confidence) >= rank_of(before.confidence)
+    return kinds[0] == kinds[1] and rank_of(after.confidence) >= rank_of(before.confidence)
 
 
 def is_less_exact(before, after):
     is_less_sure = after.claim.is_cause_unknown or rank_of(after.confidence) > rank_of(before.confidence)
-    return subject(before) == subject(after) and before.severity == after.severity and is_less_sure
+    kinds = [(each.rule, each.severity, subject(each)) for each in (before, after)]
+    return kinds[0] == kinds[1] and is_less_sure
 
 
-def stands_for(before, after):
-    return is_same(before, after) or is_less_exact(before, after)
-
-
-def changed_findings(original, rewritten):
+def changed_findings(original, rewritten, lower_bounds):
     """Yield the errors that are lost, and the errors and warnings that are new or more certain."""
+
+    def stands_for(before, after):
+        return (is_same(before, after) and is_at_same_time(before, after, lower_bounds)) or is_less_exact(before, after)
+
     for before in original:
         kept = [after for after in rewritten if stands_for(before, after)]
         if before.severity == "error" and not kept:
@@ -74,8 +89,8 @@ def changed_findings(original, rewritten):
 
 
 def differences(case, rewritten):
-    yield from changed_findings(case.findings, rewritten.findings)
     whole, form = listing_of(case.data), listing_of(rewritten.data)
+    yield from changed_findings(case.findings, rewritten.findings, lower_bounds_in(form))
     if reason := disagreement(whole, form):
         yield reason
     elif is_vague(whole, form):
