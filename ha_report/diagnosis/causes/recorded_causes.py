@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, RECORDER_TICKS, SAME_BOOT
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
+from ha_report.diagnosis.advice.lasting_waits import cgroup_steps, continue_steps, holder_steps, thaw_steps
 from ha_report.diagnosis.causes.cause import Cause, CauseKind
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.waited.holders import freezer_of, other_end_of
@@ -15,6 +16,7 @@ from ha_report.evidence.waited.recorded_clues import activity, top_user, top_use
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
 from ha_report.evidence.waited.wait_words import awaited, halted_state, top_use, who
 from ha_report.history.absences import Onset
+from ha_report.history.last_state import is_down_now, is_node_up
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.results.finding import Aspect, Basis, Part
 from ha_report.translation import Phrase
@@ -35,7 +37,8 @@ def recorded_cause(data: ClusterData, trouble: Trouble, result: Cause) -> Cause 
     if thing := awaited(wait):
         if trouble.timed_out:
             cause = _wait_cause(data, trouble, wait, Phrase("it timed out waiting for {thing}", thing=thing))
-            return _with_holder(data, wait, cause)
+            cause = _with_holder(data, wait, cause)
+            return cause._replace(fix=(*_steps_to_release(data, trouble, wait), *cause.fix))
         clause = Phrase("{who} waited for {thing}", who=wait.look.heading.word("agent"), thing=thing)
         return _wait_cause(data, trouble, wait, clause)._replace(basis=Basis.STATED, confidence=LIKELY)
     if not trouble.timed_out or not (wait.kind or wait.look.heading.word("unit")):
@@ -113,6 +116,23 @@ def _with_holder(data: ClusterData, wait: LastingWait, cause: Cause) -> Cause:
     return cause
 
 
+def _steps_to_release(data: ClusterData, trouble: Trouble, wait: LastingWait) -> Iterator[str]:
+    """Yield the steps that end a wait, unless the service runs again or the node is down."""
+    node, last = trouble.node, wait.chain[-1]
+    runs_again = trouble.lasts is False or is_down_now(data, trouble.resource or "") is False
+    if node is None or runs_again or is_node_up(data, node) is False:
+        return
+    kind, blocker = kind_of(last), wait.look.blocker_of(last)
+    if kind == "frozen-mount" and last.word("object"):
+        yield from thaw_steps(node, last.word("object"))
+    elif kind in ("lock", "stopped") and blocker:
+        yield from holder_steps(node, who(blocker), blocker.word("pid"))
+    elif kind == "stopped":
+        yield from continue_steps(node, who(last), last.word("pid"))
+    elif kind == "frozen":
+        yield from cgroup_steps(node, who(last))
+
+
 def _sightings(data: ClusterData, wait: LastingWait) -> Part:
     seen = Phrase(
         "The recorder found {program} in this state in {seen} of {looks} snapshots.",
@@ -124,7 +144,7 @@ def _sightings(data: ClusterData, wait: LastingWait) -> Part:
 
 
 def _step(wait: LastingWait, node: str | None) -> str:
-    """Return what to do about the end of a chain.  The wait may be long over, so no step checks the present state."""
+    """Return what to do about the end of a chain, even if the wait is long over."""
     last = wait.chain[-1]
     kind, blocker = kind_of(last), wait.look.blocker_of(last)
     name = last.word("object")
