@@ -4,7 +4,15 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from ha_report.evidence.statements import Gravity, gravity_of, is_addition, is_clients_complaint, without_header
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.evidence.statements import (
+    Gravity,
+    gravity_of,
+    is_addition,
+    is_clients_complaint,
+    reports_crash,
+    without_header,
+)
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_clarity import Clarity, clarity
 from ha_report.logs.lines.message_form import is_complaint
@@ -19,6 +27,8 @@ _PLAIN_EXIT = lazy_compile(
     r"code=exited,? status=1?\d?\d\b|Failed with result|Deactivated successfully|: Succeeded"
 )  # systemd's own codes begin at 200
 _PLACE_IN_SETTINGS = lazy_compile(r"(?i)/etc/[\w./-]{1,200}(?::\d+\b|\W{1,3}(?:at |on )?line \d)")
+_END_OF_REPORT = lazy_compile(r"\n\s*[=*-]{3,} [^\n]{0,60}\bEND\b")  # what follows is the same for any crash
+_DUMP = lazy_compile(r"(?i)\bhex ?dump of\b")
 MAX_CLUES = 12  # of a part
 _WEIGHT_OF_REASON = 1.5  # in levels: a warning with a reason says more than an error without one
 _MAX_LINES = 8  # of a message: its first and its last ones
@@ -26,7 +36,7 @@ _MAX_LINES = 8  # of a message: its first and its last ones
 
 def clue_of(message: LogMessage) -> Clue:
     """Return a message in one line, without the frames of a stack trace."""
-    texts = without_header(message.text).split("\n")
+    texts = _END_OF_REPORT.split(without_header(message.text), maxsplit=1)[0].split("\n")
     kept = [0, *(index for index in range(1, len(texts)) if not _is_frame(texts[index - 1], texts[index]))]
     del kept[_MAX_LINES // 2 : -_MAX_LINES // 2]
     pieces = []
@@ -48,7 +58,7 @@ def clue_of(message: LogMessage) -> Clue:
 def _is_telling(message: LogMessage, text: str) -> bool:
     if message.program == "systemd":
         return _PLAIN_EXIT.search(text) is None
-    if is_addition(message):
+    if is_addition(message) or _DUMP.search(text):
         return False
     if gravity_of(message) >= Gravity.ERROR and clarity(text) >= Clarity.TROUBLE:
         return True
@@ -97,12 +107,19 @@ def passage_clues(messages: Sequence[LogMessage], *, has_hung: bool = False) -> 
 
 
 def _with_chatter_as_minor(messages: Sequence[LogMessage]) -> list[Clue]:
-    """Return the clues.  A client's complaint is minor beside any other, and so is a remark without a reason beside an error."""
+    """Return the clues.  A client's complaint is minor beside any other, and so is a remark without a reason beside an error.
+
+    What an agent says after its server has crashed is an effect.
+    """
     pairs = [(message, clue_of(message)) for message in messages]
     telling = [message for message, clue in pairs if not (clue.is_minor or is_clients_complaint(message.text))]
     has_error = any(gravity_of(message) >= Gravity.ERROR for message in telling)
+    crashes = [message.second_us for message in telling if reports_crash(message)]
+    crashed_us = min(crashes, default=END_OF_TIME)
 
     def is_outweighed(message: LogMessage) -> bool:
+        if message.resource and message.time_us >= crashed_us:
+            return True
         if is_clients_complaint(message.text):
             return bool(telling)
         words = message.text.partition("\n")[0]

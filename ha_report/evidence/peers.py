@@ -4,6 +4,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_promotable
 from ha_report.evidence.clues import passage_clues
 from ha_report.evidence.said import first_of_each_shape, in_own_logs, is_usual, said_in
+from ha_report.evidence.statements import reports_crash
 from ha_report.logs.lines.message_form import is_shutdown_request
 from ha_report.logs.reader.merged_logs import nodes_of
 from ha_report.logs.reader.routine import reports_trouble
@@ -15,10 +16,12 @@ _MAX_CLUES = 2  # of each peer
 
 
 def with_peer_clues(data: ClusterData, trouble: Trouble, own: tuple[Clue, ...]) -> tuple[Clue, ...]:
-    """Add the peers' complaints to a server's own words.  If it was asked to shut down, they only show that it is gone."""
+    """Add the peers' complaints to a server's own words.  If it crashed or was shut down, they only show that it is gone."""
     of_peers = _peer_clues(data, trouble, len(own))
     if of_peers and _was_shut_down(data, trouble):
         own = tuple(clue._replace(is_minor=False) if is_shutdown_request(clue.text) else clue for clue in own)
+        of_peers = tuple(clue._replace(is_minor=True) for clue in of_peers)
+    elif of_peers and trouble.operation == "monitor" and any(map(reports_crash, said_in(data, trouble))):
         of_peers = tuple(clue._replace(is_minor=True) for clue in of_peers)
     return own + of_peers
 

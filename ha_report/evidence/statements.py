@@ -17,8 +17,9 @@ _REDIS_HEADER = lazy_compile(r"\d+:[MSCX] \d\d \w{3} (?:\d{4} )?[\d:.]{12} (?P<m
 _CLIENTS_COMPLAINT = lazy_compile(
     r"(?i)is (?:starting up|shutting down|in recovery mode)|not (?:yet )?accepting connections|due to administrator command"
     r"|because of crash of another|server closed the connection|connection to server was lost|server has gone away"
-    r"|aborted connection \d"
+    r"|aborted connection \d|psql: error: connection to server on socket \S+ failed: No such file"
 )
+_CRASH = lazy_compile(r"\b(?:terminated|crashed) by signal:? \d|\bgot signal (?:6|11)\b")
 _HEADER_COLUMNS = 120
 _MAX_LINES = 6  # of a statement
 
@@ -47,6 +48,11 @@ def gravity_of(message: LogMessage) -> Gravity:
 def is_clients_complaint(text: str) -> bool:
     """Say whether the first line of a message only shows what became of a client."""
     return _CLIENTS_COMPLAINT.search(text.partition("\n")[0]) is not None
+
+
+def reports_crash(message: LogMessage) -> bool:
+    """Say whether a server itself says that a signal has ended one of its processes."""
+    return not message.resource and _CRASH.search(message.text) is not None
 
 
 def is_addition(message: LogMessage) -> bool:

@@ -2,8 +2,11 @@
 
 import pytest
 
+from ha_report.cluster.model.core import Evidence
 from ha_report.content.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
+from ha_report.evidence.clues import clue_of
+from ha_report.logs.reader.message import LogMessage
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import labelled_parts
 from tests.copies.replicated_clusters import cluster
@@ -149,7 +152,59 @@ def test_who_froze_the_file_system_is_named(diagnose, command, is_named):
     job = line(870, f"CRON[7]: (root) CMD (/usr/local/bin/snap; {command})")
     finding = diagnose([job, TIMED_OUT], **recorded("process pid=5 role=own program=dd wait=frozen-mount object=/srv"))
     assert "/srv, which was frozen" in finding.title
-    assert finding.title.endswith("after cron ran snap") == finding.remedy[0].startswith("Have snap thaw") == is_named
+    assert finding.title.endswith("after cron ran snap") == ("Have snap thaw" in " ".join(finding.remedy)) == is_named
+
+
+@pytest.mark.parametrize(
+    ("wait", "release"),
+    [
+        ("wait=frozen-mount object=/srv", "$ fsfreeze --unfreeze /srv"),
+        ("wait=stopped", "$ kill -CONT 5"),
+        ("wait=frozen", "If dd is still frozen on node01, thaw its unit or unpause its container."),
+        ("wait=lock object=/run/db blocker=6", "If backup still holds things up on node01, let it finish or end it:"),
+    ],
+)
+@pytest.mark.parametrize("is_over", [False, True])
+def test_what_may_still_hold_an_operation_up_is_released_first(diagnose, wait, release, is_over):
+    waits = recorded(f"process pid=5 role=own program=dd {wait}", "process pid=6 role=blocker of=5 program=backup")
+    remedy = diagnose([TIMED_OUT, *(started(910) if is_over else ())], **waits).remedy
+    assert (release in remedy[:4]) != is_over
+
+
+def test_the_agents_complaints_after_a_crash_do_not_push_out_the_crash(diagnose):
+    own = [(895, "[12] LOG:  server process (PID 95) was terminated by signal 9: Killed")]
+    agent = [line(899, "pgsql(shop)[7]: ERROR: Can't get PostgreSQL replication status. rc=2")]
+    finding = diagnose([*agent, failed(900)], own, agent="ocf:heartbeat:pgsql", log="/var/log/postgresql/main.log")
+    assert [("signal 9" in clue.text, clue.is_minor) for clue in finding.observed.said] == [
+        (True, False),
+        (False, True),
+    ]
+
+
+def test_a_killed_backend_is_the_cause_although_the_agent_only_misses_the_socket(diagnose):
+    own = [(895, "[12] LOG:  server process (PID 95) was terminated by signal 9: Killed")]
+    texts = (
+        'psql: error: connection to server on socket "/run/postgresql/.s.PGSQL.5432" failed: No such file or directory',
+        "Connection error (connection to the server went bad and the session was not interactive) occurred while executing the psql command.",
+    )
+    agent = [line(899, f"pgsql(shop)[7]: ERROR: {text}") for text in texts]
+    finding = diagnose([*agent, failed(900)], own, agent="ocf:heartbeat:pgsql", log="/var/log/postgresql/main.log")
+    assert "killed by signal 9" in finding.title
+    assert "signal 9" in screen(finding)[0]
+
+
+def test_what_follows_the_end_of_a_crash_report_is_not_quoted():
+    texts = [
+        "dump of function (hexdump of 214 bytes):",
+        "=== REDIS BUG REPORT END. Make sure to include all. ===",
+        "Suspect RAM error?",
+    ]
+    lines = tuple(Evidence("redis.log", number, text) for number, text in enumerate(texts, 1))
+    message = LogMessage(
+        time_us=at(0), node="node01", program="redis", resource=None, level=None, text="\n".join(texts), lines=lines
+    )
+    clue = clue_of(message)
+    assert (clue.text, clue.proof, clue.is_minor) == (texts[0], lines[:1], True)
 
 
 @pytest.mark.parametrize(("unsent", "step"), [(8482, "why 10.0.0.9:514 does not read"), (0, "why socat no longer")])

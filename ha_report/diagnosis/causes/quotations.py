@@ -15,6 +15,7 @@ from ha_report.diagnosis.causes.cause import Cause, MessageOrigin, ProgramMessag
 from ha_report.diagnosis.causes.deciding_line import has_given_up, leads_of
 from ha_report.diagnosis.causes.pasted_lines import pasted_lines
 from ha_report.diagnosis.causes.program_messages import messages_of
+from ha_report.diagnosis.causes.service_endings import signal_cause
 from ha_report.diagnosis.causes.symptom_match import classify_message, error_class_symptom, symptom_in_messages
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
@@ -49,7 +50,8 @@ def testimony_of(data: ClusterData, trouble: Trouble, known: Cause) -> Testimony
     is_settled = known.confidence == CERTAIN and known.basis.names_cause
     candidates = quoted if is_settled else (*quoted, *leads)
     to_explain = _lines_to_explain(known, reason, candidates)
-    if known.symptom is None and reason and is_mentioned(reason.words, known.clause):
+    is_reason_told = known.symptom is None and reason and is_mentioned(reason.words, known.clause)
+    if reason and is_reason_told and not signal_cause(data, trouble):
         quoted += _other_agent_errors(data, trouble, reason)
     return Testimony(reason, headline, quoted, to_explain)
 
@@ -57,6 +59,8 @@ def testimony_of(data: ClusterData, trouble: Trouble, known: Cause) -> Testimony
 def _new_leads(data: ClusterData, trouble: Trouble, known: Cause) -> list[ProgramMessage]:
     """Return the best leads, without the row's own message and the rule's evidence."""
     leads = [line for line in leads_of(data, trouble) if _concerns_trouble(data, trouble, line)]
+    if signal_cause(data, trouble):  # the agent only missed the server that had been killed
+        leads = [line for line in leads if line.origin is not MessageOrigin.AGENT]
     if known.symptom is None:
         leads = [line for line in leads if line.origin is MessageOrigin.AGENT or line.source not in known.sources]
     elif known.symptom.regex:

@@ -18,7 +18,7 @@ from ha_report.diagnosis.causes.deciding_line import (
 )
 from ha_report.diagnosis.causes.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.causes.program_messages import messages_of
-from ha_report.diagnosis.causes.service_endings import was_ended_from_outside
+from ha_report.diagnosis.causes.service_endings import signal_cause, was_ended_from_outside
 from ha_report.diagnosis.causes.symptom_match import (
     FoundSymptom,
     classify_message,
@@ -70,6 +70,8 @@ def symptom_for(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
         and _is_more_specific(trouble, service_symptom)
     ):
         symptom_match = service_symptom
+    elif _is_client_error(trouble, symptom_match) and not _was_login_rejected(trouble) and signal_cause(data, trouble):
+        return None  # the agent only missed a server that had been killed
     lacks_reason = symptom_match.symptom.restates if symptom_match else _is_agent_silent(data, trouble)
     if lacks_reason:
         symptom_match = _pasted_symptom(data, trouble) or symptom_match
