@@ -2,6 +2,7 @@
 
 import pytest
 
+from ha_report.content.answer.data_at_risk import text_beside
 from ha_report.copies.data_warnings import DataRisk, data_warnings
 from ha_report.copies.gaps import replication_gaps
 from ha_report.copies.setbacks import endangered_copies
@@ -188,6 +189,15 @@ def test_a_bootstrap_is_judged_by_the_last_commits_or_else_by_who_left_first(tmp
     log = [*STARTS, *away, result(102, "stop", "db", "node02"), result(690, "start", "db", "node02"), *SWITCH, *reports]
     with logs(tmp_path, cluster("galera", "standby Promoted", log=log)) as data:
         assert [node for _, node in endangered_copies(data)] == holders
+
+
+def test_a_loss_is_told_once_by_the_warning_and_the_finding_together():
+    with data_of(LAB / "pgsql/in") as data:
+        [warning] = data_warnings(data)
+        [finding] = [each for each in findings_of(data) if each.rule == "primary-has-older-data"]
+    assert text_beside(finding.title, warning) == "Only node01 may still have changes to pgsql that the primary lacks."
+    assert finding.cause == "Its data was from 01:05:59."
+    assert text_beside("vip failed its monitor on node02", warning) == warning.text
 
 
 def test_a_copy_without_a_directory_is_to_be_backed_up(tmp_path):

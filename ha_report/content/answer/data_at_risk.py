@@ -5,12 +5,25 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.copies.data_warnings import DataRisk, DataWarning, data_warnings
 from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.incidents.model import Incident
+from ha_report.translation import Phrase
+from ha_report.wording.phrases import listed
 from reports.findings.planned_steps import PlannedStep, steps_in
 
 
 def warnings_for(data: ClusterData, incident: Incident | None) -> list[DataWarning]:
     """Return the warnings that bear on what people do next, and those on the losses of an incident."""
     return [warning for warning in data_warnings(data) if warning.lasts or _is_part_of(incident, warning)]
+
+
+def text_beside(headline: str, warning: DataWarning) -> str:
+    """Return the text of a warning, or only who has the data if the headline tells how it was lost."""
+    if warning.kind is not DataRisk.LOST_WRITES or not warning.nodes or not warning.text.startswith(headline):
+        return warning.text
+    return Phrase(
+        "Only {nodes} may still have changes to {resource} that the primary lacks.",
+        nodes=listed(warning.nodes),
+        resource=warning.resource,
+    )
 
 
 def tells_of_lost_writes(warnings: list[DataWarning]) -> bool:

@@ -21,7 +21,7 @@ from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 from ha_report.troubles.from_states import trouble_of_state
 from ha_report.troubles.model import TroubleKind
-from ha_report.wording.phrases import listed
+from ha_report.wording.times import time_formatter
 
 
 def newer_copy_findings(data: ClusterData) -> Iterator[Finding]:
@@ -36,7 +36,7 @@ def _finding(data: ClusterData, setback: Setback) -> Finding:
     offer = state_cause(
         Phrase("{event}, so changes may be lost", event=setback_clause(data, setback)),
         CERTAIN,
-        Phrase("Only {nodes} may still have the later changes.", nodes=listed(holders)),
+        Phrase("Its data was from {time}.", time=time_formatter(data)(setback.since_us)) if setback.since_us else "",
     )
     step = Phrase(
         "The cluster does not merge the two versions. Have the owner of the data compare the saved copy with the"
