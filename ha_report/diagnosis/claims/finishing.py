@@ -29,7 +29,7 @@ from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
 from ha_report.logs.lines.message_clarity import Clarity
 from ha_report.logs.lines.message_form import is_mentioned
-from ha_report.results.finding import Aspect, Finding, Part, Topic
+from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.translation import Phrase
 from ha_report.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.wording.phrases import listed
@@ -178,6 +178,8 @@ def _with_mention_of(cause: Finding, effect: Finding, rule: Rule) -> Finding:
         sentence = Phrase("Related finding: {why}.", why=cause.title)
     else:
         sentence = Phrase("Most likely cause: {why}.", why=cause.title)
+        if effect.claim.depth is Depth.STATE:  # it only says that the files do not show why
+            effect = effect._replace(parts=tuple(each for each in effect.parts if each.aspect is not Aspect.OPEN))
     return effect._replace(parts=(Part(Aspect.CAUSE, sentence, cause.evidence[:_MAX_QUOTED]), *effect.parts))
 
 
