@@ -55,7 +55,8 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         from ha_report.content.answer import data_at_risk  # noqa: PLC0415 - only with replication
 
         warnings = data_at_risk.warnings_for(data, subject.incident)
-        answer = answer._replace(data_warnings=tuple(warning.text for warning in warnings))
+        texts = (data_at_risk.text_beside(answer.headline.sentence, warning) for warning in warnings)
+        answer = answer._replace(data_warnings=tuple(texts))
         extra, has_lost_writes = (
             AccountSteps(data_at_risk.saving_steps(data)),
             data_at_risk.tells_of_lost_writes(warnings),

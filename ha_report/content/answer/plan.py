@@ -23,10 +23,10 @@ def plan_of(own: Sequence[Finding], others: Sequence[Finding], extra: AccountSte
     saving, undoing, preventing = extra
     releases = {command for finding in (*own, *others) for command in finding.restore if _is_release(command)}
     remedies, further = ([_Remedy(finding, releases) for finding in findings] for findings in (own, others))
-    other_ways = chain.from_iterable(_way_back([each], ()) for each in further)
-    ways_back = _with_releases_last([*_way_back(remedies, undoing), *other_ways])
+    other_ways = (list(_way_back([each], ())) for each in further)
+    ways_back = _with_releases_last([list(_way_back(remedies, undoing)), *other_ways])
     unresolved_first = sorted(remedies[:_MAX_FINDINGS_TO_FIX], key=lambda each: _lack_of_urgency(each.finding))
-    fixes = _with_releases_last([step for each in unresolved_first for step in each.of_kind("fix")])
+    fixes = _with_releases_last([each.of_kind("fix") for each in unresolved_first])
     checks = chain.from_iterable(
         each.of_kind("verify") for each in sorted(remedies, key=lambda each: not each.restoring)
     )
@@ -107,13 +107,21 @@ def _removal_of_causes(remedies: Sequence[_Remedy], restoring: Sequence[Finding]
             yield from remedy.of_kind("fix")[:1]
 
 
-def _with_releases_last(steps: Sequence[PlannedStep]) -> Iterator[PlannedStep]:
-    """Drop a clean-up or the like that comes again later, as it relies on the steps in between."""
-    last_uses = {command: index for index, step in enumerate(steps) for command in step.commands}
-    for index, step in enumerate(steps):
-        only_releases = bool(step.commands) and all(map(_is_release, step.commands))
-        if not (only_releases and all(last_uses[command] > index for command in step.commands)):
+def _with_releases_last(procedures: Sequence[Sequence[PlannedStep]]) -> Iterator[PlannedStep]:
+    """Yield the steps, but a clean-up or the like only in the last procedure that does something before it."""
+    last_uses = {
+        command: step for steps in procedures for step in dropwhile(_only_releases, steps) for command in step.commands
+    }
+    passed: set[int] = set()
+    for step in chain.from_iterable(procedures):
+        passed.add(id(step))
+        comes_again = (id(last_uses.get(command, step)) not in passed for command in step.commands)
+        if not (_only_releases(step) and all(comes_again)):
             yield step
+
+
+def _only_releases(step: PlannedStep) -> bool:
+    return bool(step.commands) and all(map(_is_release, step.commands))
 
 
 def _with_equal_sentences_joined(steps: Sequence[PlannedStep]) -> list[PlannedStep]:
