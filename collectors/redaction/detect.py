@@ -51,7 +51,7 @@ PRINTABLE = lazy_compile(rb"[ -~]{6,}\s?")
 MAX_BASE64_BYTES = 8192
 USER_AND_PASSWORD = lazy_compile(rb"(?:static:)?[\w.@%-]{1,60}:(?=[^\d\n]*\d)([^\s:]{6,200})")  # user:password
 PLAIN_WORD = lazy_compile(
-    rb"[A-Za-z]+[.,:;]?|[A-Z]?[a-z]+(?:[-/'_][a-z]+)+[.,:;]?"
+    rb"[A-Za-z]+[.,:;]?|[A-Z]?[a-z]+(?:[-/'][a-z]+)+[.,:;]?"
 )  # may be part of a sentence rather than a value
 NEXT_OPTION = lazy_compile(rb"(.{8,200}?)(?:,[a-z_]{2,20})+")  # password=x,ro
 MIN_SECRET_FIELD = 8  # bytes; a shorter field is probably a word

@@ -1,7 +1,7 @@
 """Remembers the values of secrets, and finds them in other files, in any spelling.
 
 A short value, or a word that is in every bundle, is masked only next to its name: a log without each "admin" would be
-hard to read, and no safer.  A plain word also stays where it is the name of a setting.
+hard to read, and no safer.  A well-known name, such as an attribute of the CIB, also stays where it is used as a name.
 """
 
 import base64
@@ -15,6 +15,7 @@ from urllib.parse import quote_from_bytes
 from collectors.redaction.common_words import is_common
 from collectors.redaction.detect import NAME_BYTES, PRIVATE_KEY, Secret, apply_masks
 from collectors.redaction.encodings import base64_of, decodings, encoded_forms
+from collectors.redaction.structure.known_names import is_known_name
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import literal_finder
 
@@ -36,7 +37,6 @@ IDENTIFIER = lazy_compile(
     rb"""|(?<=\bstandby=)|(?<=\bprovider=)|(?<=\boperation=)|(?<=\bdescription=))["']([^"'<>]{1,64})["']"""
 )
 ARCHIVE_SUFFIX = lazy_compile(rb"\.(?:tar(?:\.\w+)?|t[bgx]z|zip)$")
-PLAIN_NAME = lazy_compile(rb"[A-Za-z]+|[a-z]+(?:[_-][a-z]+)+")
 MAX_NAME_BYTES = 64
 # What precedes and follows a name: in an assignment, a tag, JSON, and the sections of corosync.conf.
 NAME_CONTEXTS = tuple(
@@ -208,7 +208,7 @@ def _secrets_from_hits(text: bytes, hits: Iterable[tuple[Literal, int, int]]) ->
 def _secret_from_hit(text: bytes, literal: Literal, begin: int, end: int) -> Secret | None:
     if literal.bounded and (_is_word_character(text[begin - 1 : begin]) or _is_word_character(text[end : end + 1])):
         return None
-    if PLAIN_NAME.fullmatch(literal.text) and _is_in_name(text, begin, end):
+    if is_known_name(literal.text) and _is_in_name(text, begin, end):
         return None
     if literal.base64:  # the characters next to it contain some of its bits
         begin -= bool(BASE64.match(text[max(0, begin - 1) : begin]))

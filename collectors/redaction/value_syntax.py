@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from collectors.redaction.false_positives import is_false_positive
+from collectors.redaction.settings.keywords import is_keyword
 from collectors.redaction.shell_traces import traced_value
 from collectors.redaction.sql_strings import after_password
 from ha_report.files.safe_regex import lazy_compile
@@ -277,7 +278,9 @@ def _members_of_list(text: bytes, begin: int) -> list[ValueSpan]:
     members, depth = [], 0
     for token in LIST_TOKEN.finditer(text, begin, _line_end(text, begin)):
         if token[1] is not None:
-            members.append(ValueSpan(*token.span(1), is_certain=True))
+            is_key = text.startswith(b":", token.end()) and is_keyword(token[1].decode("latin-1"))
+            if not is_key:
+                members.append(ValueSpan(*token.span(1), is_certain=True))
         elif token[0] == b"[":
             depth += 1
         else:

@@ -9,7 +9,9 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from collectors.redaction.detect import MASK, Secret, apply_masks
+from collectors.redaction.settings.masking import SERVICE_SETTING
 from collectors.redaction.structure.json_syntax import JSON
+from collectors.redaction.structure.known_names import is_known_name
 from collectors.redaction.structure.model import Quoting, Slot, Syntax
 from collectors.redaction.structure.xml_syntax import XML
 from ha_report.files.safe_regex import lazy_compile
@@ -19,6 +21,8 @@ _MAX_SETTINGS_BYTES = 1 << 18  # of YAML and TOML, whose parsers are slow
 _XML_START = lazy_compile(rb"(?:\xef\xbb\xbf)?\s*<[?!A-Za-z_]")
 _JSON_START = lazy_compile(rb'(?:\xef\xbb\xbf)?\s*(?:\{\s*"|\[\s*[\[{"])')
 _SETTINGS_NAME = lazy_compile(r"\.(ya?ml|toml)(?:\.(?:gz|bz2|xz|zst))?$")
+_PLAIN_NAME = lazy_compile(rb"[\w.-]*")
+_MAX_NAME_BYTES = 200
 _UTF_8_CHARACTER = rb"[\xc0-\xff][\x80-\xbf]{1,3}"
 
 
@@ -35,7 +39,7 @@ def may_be_document(head: bytes) -> bool:
 
 
 def mask_document(name: str, text: bytes, secrets: Sequence[Secret], counts: Counter[str]) -> MaskedText:
-    """Mask the `secrets` of a text from the file `name`; in a document, or a line of JSON, only values change."""
+    """Mask the `secrets` of a text from the file `name`; a document, or a line of JSON, keeps its structure."""
     if not secrets:
         return MaskedText(text)
     for syntax in _possible_syntaxes(name, text):
@@ -89,13 +93,27 @@ def _fitted(syntax: Syntax, text: bytes, secrets: Sequence[Secret]) -> list[Secr
     for secret in secrets:
         index = bisect_right(slots, secret.begin, key=attrgetter("end"))
         while index < len(slots) and (slot := slots[index]).begin < secret.end:
+            index += 1
+            if slot.is_name and not _is_secret_of_key(text, secret, slot):
+                continue
             begin, end = max(secret.begin, slot.begin), min(secret.end, slot.end)
             if slot.quoting is Quoting.ALWAYS or (slot.quoting is Quoting.AT_START and begin == slot.begin):
                 parts.append(secret._replace(begin=slot.begin, end=slot.end, mask=b'"%b"' % (secret.mask or MASK)))
             elif text[begin:end].strip():
                 parts.append(secret._replace(begin=units.around(slot, begin)[0], end=units.around(slot, end)[1]))
-            index += 1
     return parts
+
+
+def _is_secret_of_key(text: bytes, secret: Secret, key: Slot) -> bool:
+    """Return whether a secret was found in a key, rather than reaching into it, being a guess, or spelling its name."""
+    if secret.begin < key.begin or secret.name == SERVICE_SETTING:
+        return False
+    if key.end - key.begin > _MAX_NAME_BYTES:
+        return True
+    name = text[key.begin : key.end]
+    if not _PLAIN_NAME.fullmatch(name):  # a URL or a command, for example
+        return secret.context_begin < secret.begin or not is_known_name(text[secret.begin : secret.end])
+    return secret.end <= key.end and not is_known_name(name) and not is_known_name(text[secret.begin : secret.end])
 
 
 class _Units(NamedTuple):

@@ -3,7 +3,7 @@
 import json
 from collections.abc import Iterator
 
-from collectors.redaction.structure.model import Quoting, Slot, Syntax, is_secret_key, outline_of_key
+from collectors.redaction.structure.model import Key, Quoting, Slot, Syntax, is_secret_key
 from ha_report.files.safe_regex import lazy_compile
 
 BACKSLASH_ESCAPE = rb"\\(?:x[0-9A-Fa-f]{2}|u[0-9A-Fa-f]{4}|U[0-9A-Fa-f]{8}|.)"
@@ -15,7 +15,7 @@ def outline_of_data(value: object) -> object:
     if isinstance(value, dict):
         value = tuple(value.items())
     if isinstance(value, tuple):
-        return tuple((outline_of_key(key), outline_of_data(member)) for key, member in value)
+        return tuple((Key(key), outline_of_data(member)) for key, member in value)
     return [*map(outline_of_data, value)] if isinstance(value, list) else ""
 
 
@@ -30,8 +30,9 @@ def _slots(text: bytes) -> Iterator[Slot]:
     for token in _TOKEN.finditer(text):
         if token["bare"]:
             yield Slot(*token.span(), Quoting.ALWAYS)
-        elif not token["colon"] or is_secret_key(token["string"].decode("utf-8", "replace")):
-            yield Slot(*token.span("string"))
+        else:
+            is_name = bool(token["colon"]) and not is_secret_key(token["string"].decode("utf-8", "replace"))
+            yield Slot(*token.span("string"), is_name=is_name)
 
 
 JSON = Syntax(_outline, _slots, BACKSLASH_ESCAPE)

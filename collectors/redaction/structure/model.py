@@ -1,6 +1,7 @@
 """Defines Syntax: where a format has room for a mask, and what must be the same afterwards."""
 
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -17,11 +18,12 @@ class Quoting(Enum):
 
 
 class Slot(NamedTuple):
-    """A part of a document that may change: a value or a comment, without its delimiters."""
+    """A part of a document that may change: a value, a comment or a key, without its delimiters."""
 
     begin: int
     end: int
     quoting: Quoting = Quoting.NEVER
+    is_name: bool = False  # an ordinary key, which changes only for a secret of its own
 
 
 class Syntax(NamedTuple):
@@ -33,10 +35,18 @@ class Syntax(NamedTuple):
 
 
 def is_secret_key(key: str) -> bool:
-    """Return whether a key may be masked, since it is generated like those in a table of tokens, or has been masked."""
+    """Return whether a key is masked like a value, since it is generated like those in a table of tokens, or has been masked."""
     return looks_like_password(key) or has_token(key) or MASKED.search(key) is not None
 
 
-def outline_of_key(key: str) -> str | None:
-    """Return what must stay of a key."""
-    return None if is_secret_key(key) else key
+@dataclass(eq=False)
+class Key:
+    """A key in an outline; one with a mask equals any other."""
+
+    text: str
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Key) and (self.text == other.text or bool(MASKED.search(f"{self.text} {other.text}")))
+
+    def __hash__(self) -> int:
+        return 0

@@ -11,6 +11,7 @@ _TOKEN = lazy_compile(
     rb'(?s)#([^\r\n]*)|"""((?:[^\\]|\\.)*?"{0,2})"""|' + rb"'''(.*?'{0,2})'''|'([^'\n]*)'|" + rb'"((?:[^"\\\n]|\\.)*)"'
     rb"|(?P<bare>(?:\d{4}-\d\d-\d\d (?=\d))?[\w+:.-]+)|(?P<sign>[=,\[\]{}\n])"
 )
+_PART_OF_DOTTED_KEY = lazy_compile(rb"[^.]+")
 
 
 def _outline(text: bytes) -> object:
@@ -32,6 +33,11 @@ def _slots(text: bytes) -> Iterator[Slot]:
             is_value = sign == b"=" or brackets[-1:] == [b"["]
         elif is_value or token[0].startswith(b"#") or is_secret_key(token[0].decode("utf-8", "replace")):
             yield Slot(*token.span(token.lastindex or 0), Quoting.ALWAYS if token["bare"] else Quoting.NEVER)
+        elif token["bare"]:
+            parts = _PART_OF_DOTTED_KEY.finditer(text, *token.span())
+            yield from (Slot(*part.span(), Quoting.ALWAYS, is_name=True) for part in parts)
+        else:
+            yield Slot(*token.span(token.lastindex or 0), is_name=True)
 
 
 TOML = Syntax(_outline, _slots, BACKSLASH_ESCAPE)

@@ -121,6 +121,29 @@ def test_a_word_stays_where_it_is_the_name_of_a_setting(line):
     assert second_pass(redactor("origin"), f"{line} tried origin".encode()) == f"{line} tried ******".encode()
 
 
+@pytest.mark.parametrize("secret", ["sunflowerseed", "tiger_lily_pond", "cold-storage-key"])
+@pytest.mark.parametrize("place", ["login %s=failed", 'got {"%s": 1}', "got <%s/>", "\n  %s: 1\n", "\n%s {"])
+def test_a_password_is_masked_where_it_only_resembles_a_name(secret, place):
+    line = f"shop[7]: {place}".encode()
+    assert second_pass(redactor(secret), line % secret.encode()) == line % b"******"
+
+
+@pytest.mark.parametrize("label", ["password:", "mysql --password", "using password"])
+def test_a_labelled_passphrase_with_underscores_is_masked_elsewhere(label):
+    log = f"Nov 23 02:01:35 node01 app[1]: {label} tiger_lily_pond\napp[1]: tried tiger_lily_pond\n".encode()
+    assert both_passes(Redactor(), log) == log.replace(b"tiger_lily_pond", b"******")
+
+
+def test_a_password_without_its_closing_quote_is_masked_elsewhere():
+    log = b"sql: CREATE USER d IDENTIFIED BY 'Kx7pQ2zz; FLUSH PRIVILEGES\ntried Kx7pQ2zz\n"
+    assert both_passes(Redactor(), log) == b"sql: CREATE USER d IDENTIFIED BY '******\ntried ******\n"
+
+
+def test_an_empty_password_of_sql_hides_nothing():
+    log = b"sql: GRANT ALL ON *.* TO d IDENTIFIED BY ''; FLUSH PRIVILEGES\n"
+    assert both_passes(Redactor(), log) == log
+
+
 @pytest.mark.parametrize("script", sorted((ROOT / "collectors/node").glob("*.sh")), ids=lambda path: path.name)
 def test_no_word_of_a_program_in_a_process_list_is_searched_for(script):
     known = Redactor()

@@ -16,6 +16,7 @@ from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.structure import documents
 from collectors.redaction.structure.documents import mask_document
 from ha_report.commands.main import main
+from ha_report.files.masked_values import MASKED
 from ha_report.knowledge.toml_files import parse_toml
 from tests.collectors.redaction.anonymizing import anonymous
 
@@ -129,6 +130,36 @@ def test_a_cib_that_is_cut_short_or_very_long_keeps_its_names():
 
 def test_a_generated_key_is_masked_like_a_value():
     assert masked("state.json", '{"Kx7pQ2zzRt4": 1}', "Kx7pQ2zzRt4") == '{"******": 1}'
+
+
+@pytest.mark.parametrize("name", ["state.json", "etc/shop/shop.json", "journal.log", "shop.yml"])
+@pytest.mark.parametrize("key", ["redis://:%s@db", "password=%s", "mysql -u root -p%s"])
+def test_a_secret_is_masked_inside_a_key(name, key):
+    write, structure_of = FORMATS[name]
+    text = masked(name, write({"stats": {key % "lemontree": 1}}))
+    assert "lemontree" not in text
+    assert key[:8] in str(structure_of(text))
+
+
+@pytest.mark.parametrize("name", ["state.json", "journal.log", "shop.yml", "shop.toml"])
+def test_a_key_that_is_a_known_password_is_masked(name):
+    write, structure_of = FORMATS[name]
+    text = masked(name, write({"sunflowerseed": 1, "epoch": 2}), "sunflowerseed", "epoch")
+    assert structure_of(text) == structure_of(write({"epoch": 2, "MASK": 1}).replace("MASK", mask_as_key(name)))
+
+
+def mask_as_key(name):
+    return "******" if name in ("state.json", "journal.log") else '"******"'
+
+
+def test_a_quoted_key_of_toml_loses_only_its_secret():
+    [key] = parse_toml(masked("shop.toml", '"redis://:lemontree@db" = 1\n'))
+    assert MASKED.sub("", key) == "redis://@db"
+
+
+def test_ordinary_keys_stay_in_a_list_of_secrets():
+    text = '{"tokens": [{"max_age": 1, "value": "Kx7pQ2zz"}]}'
+    assert masked("state.json", text) == text.replace("Kx7pQ2zz", "******")
 
 
 def test_a_text_that_only_begins_like_xml_is_masked_throughout():
