@@ -51,7 +51,7 @@ def test_the_accounts_tell_what_was_done_in_every_form(run):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("run", filter(questions_of, HISTORIES), ids=lambda run: run.name)
+@pytest.mark.parametrize("run", [*filter(questions_of, HISTORIES)], ids=lambda run: run.name)
 def test_status_tells_the_present_on_every_occasion(run):
     assert {Occasion(notes_of(question)["occasion"]) for question in questions_of(run)} == set(Occasion)
     assert [f"{name}: {verdict}" for name, verdict in verdicts_on_status(run) if verdict.is_failure] == []
