@@ -47,6 +47,7 @@ units() {
 
 # Prints the services that systemd began to start in the window.  The text of its message has only their description on
 # RHEL and SLES, so they are taken from its fields (systemd.journal-fields(7), and catalog/systemd.catalog for the ID).
+# shellcheck disable=SC2154  # node.sh sets the window
 started_services() {
     have journalctl || return 0
     journalctl -q --no-pager -r -o export --since "@$from" --until "@$((to + 1))" _PID=1 \

@@ -30,7 +30,7 @@ def gap_clause(data: ClusterData, gap: ReplicationGap) -> str:
         return Phrase("{resource} on {node} may be out of sync ({state})", **words)
     if gap.end_us is None and copy_at(data, gap.resource, gap.copy.node).state is CopyState.CATCHING_UP:
         return Phrase("{resource} on {node} fell out of sync ({state}) and is still catching up", **words)
-    if gap.end_us is None:
+    if gap.end_us is None or (not gap.has_caught_up and copy_at(data, gap.resource, gap.copy.node).counts_as_broken):
         return Phrase("{resource} on {node} is out of sync ({state})", **words)
     if gap.begin_us is None or gap.may_have_ended_earlier or not gap.has_caught_up:
         return Phrase("{resource} on {node} was out of sync ({state})", **words)

@@ -101,8 +101,12 @@ def test_the_time_without_a_drbd_peer_is_read_from_the_log_of_the_primary(tmp_pa
     [
         ("PausedSyncS peer-disk:Inconsistent done:7.50 resync-suspended:user", "resume-sync r0", "still synchronizing"),
         ("PausedSyncS peer-disk:Inconsistent done:7.50 resync-suspended:dependency", "is paused", "resume-sync"),
-        ("Established peer-disk:UpToDate\n      out-of-sync:64", "differs from its peer in 64 KiB", "nothing to do"),
-        ("Established peer-disk:UpToDate\n      out-of-sync:0", "nothing to do", "differs"),
+        (
+            "Established peer-disk:UpToDate\n      out-of-sync:64",
+            "differs from its peer in 64 KiB",
+            "No failure is listed",
+        ),
+        ("Established peer-disk:UpToDate\n      out-of-sync:0", "Nothing is down", "differs"),
     ],
 )
 def test_a_drbd_copy_that_will_not_catch_up_by_itself_is_reported(tmp_path, peer, words, never):

@@ -19,9 +19,9 @@ from tests.support.paths import ROOT
         ("p-stale-crash", "repuser has expired on node01", "pg_basebackup -h"),
         ("r-rename", "after /etc/redis/redis.conf changed", "rename-command"),
         ("r-shutdown", "stopped from outside the cluster", "monitor on node02: the server was not running when"),
-        ("p-expired", "No replica to take over", "nothing to do"),
+        ("p-expired", "No replica to take over", "Nothing failed"),
         ("p-killed", "rm /var/lib/pgsql/tmp/PGSQL.lock", "says: /bin/cp"),
-        ("p-healthy", "nothing to do", "No replica to take over"),
+        ("p-healthy", "No failure is listed", "No replica to take over"),
         ("p-maxconn", "promotion of pgsql was still under way on node02", "Check the promotion scores"),
         ("r-rename", "start of redis was still under way on node01, node02 and node03", "Check the promotion scores"),
     ],
@@ -42,4 +42,4 @@ def test_a_broken_replication_leads_although_no_operation_failed(case, words):
     bundle = ROOT / "tests/data/year_end_hardening" / case / "in/bundle.tar.xz"
     text = " ".join(CliRunner().invoke(main, ["show", str(bundle)], catch_exceptions=False).stdout.split())
     assert words in text
-    assert "nothing to do" not in text
+    assert "Nothing failed" not in text

@@ -83,7 +83,7 @@ def with_history(operation, rc=0, second=10, expected=0):
 def test_a_cib_shows_where_a_resource_runs_and_since_when(read):
     data = read(files={"cib.xml": with_history("start")})
     assert seconds(history_of(data).last("web")["red"].begin_us) == 10
-    assert first_line(data)[0] == "Nothing is down, nothing to do"
+    assert first_line(data)[0] == "Nothing is down"
 
 
 def test_a_cib_shows_that_a_resource_was_down_by_its_own_time(read):
@@ -223,8 +223,8 @@ def test_the_outage_of_a_group_lasts_while_a_member_is_down(read):
     ("more", "part"),
     [
         ("", "Degraded: webs (on 1 of 3 nodes)"),
-        (" meta clone-max=1", "Nothing is down, nothing to do"),
-        ("\nlocation l webs -inf: blue", "Nothing is down, nothing to do"),
+        (" meta clone-max=1", "Nothing is down"),
+        ("\nlocation l webs -inf: blue", "Nothing is down"),
     ],
 )
 def test_a_clone_is_degraded_unless_its_configuration_explains_the_missing_instances(read, more, part):

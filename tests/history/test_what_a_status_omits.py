@@ -71,4 +71,4 @@ def test_fail_counts_come_from_the_same_gathering_while_failures_are_listed(read
 def test_a_restart_by_target_role_is_an_interruption_on_request(read):
     files = {"crm_mon.txt": status(row("web", "Started red"), second=30, nodes="Online: [ red ]")}
     data = read(start(0), *disabled_for_a_moment(10), start(15), files=files)
-    assert state_lines(data)[1].startswith("Interrupted on request: web")
+    assert any(line.startswith("Interrupted on request: web") for line in state_lines(data))

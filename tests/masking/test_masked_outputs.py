@@ -116,7 +116,8 @@ def test_the_index_of_a_fleet_and_its_outputs_have_no_secret(bundle, tmp_path):
     assert "the server refused" in stored
     assert "password=******" in asked
     assert len(pages) == 7
-    assert not [text for text in (stored, *pages) if "Qv7" in text or "QvN" in text]
+    without_hashes = [re.sub(r"'sha256-[\w+/=]+'", "", text) for text in (stored, *pages)]
+    assert not [text for text in without_hashes if "Qv7" in text or "QvN" in text]
 
 
 MADE_UP = re.compile(r"Zq\w{8}|[0-9a-f]{40}")  # the secrets of the samples from the field

@@ -148,16 +148,15 @@ def test_the_node_whose_zone_is_known_stays_and_the_status_of_the_other_moves_wi
     assert f"{instant(data.snapshots[0].time_us):%H:%M}" == "02:05"
 
 
-@pytest.mark.parametrize(
-    "files",
-    [
-        pytest.param(two_nodes("Nov 23 02:04", "Nov 23 02:11"), id="no zone differs by seven minutes"),
-        pytest.param(two_nodes("Nov 23 02:04", "Nov 23 03:04", [result(), result("stop")]), id="what can recur"),
-    ],
-)
-def test_times_stay_where_the_events_prove_no_other_zone(tmp_path, files):
-    found = times(read(tmp_path, files))
+def test_times_stay_where_only_events_that_can_recur_suggest_another_zone(tmp_path):
+    found = times(read(tmp_path, two_nodes("Nov 23 02:04", "Nov 23 03:04", [result(), result("stop")])))
     assert found[:2] != found[2:]
+
+
+def test_a_difference_of_seven_minutes_is_a_wrong_clock_and_no_zone(tmp_path):
+    data = read(tmp_path, two_nodes("Nov 23 02:04", "Nov 23 02:11"))
+    assert any("clocks on node02 and node01 differ by 7 min" in caveat for caveat in data.caveats)
+    assert not any("zone" in note for note in data.notes)
 
 
 @pytest.mark.parametrize("viewed", ["2026-11-22T21:01:35-0500", "11/23/2026, 11:01:35 AM"])

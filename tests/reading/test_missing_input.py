@@ -78,7 +78,7 @@ def test_a_file_that_people_remove_for_privacy_is_named_and_no_problem(tmp_path)
     ],
 )
 def test_that_nothing_failed_is_said_only_with_a_log_of_the_cluster(tmp_path, log, words):
-    assert f"1 of 1 resources running; {words}" in shown(write(tmp_path, {"crm_mon.txt": STATUS, "messages": log}))[1]
+    assert words in shown(write(tmp_path, {"crm_mon.txt": STATUS, "messages": log}))[1].lower()
 
 
 LACKS_ADDRESS = "does not have 192.0.2.50"

@@ -13,6 +13,7 @@ from ha_report.incidents.account.model import (
     IncidentAccount,
     LinkRole,
     end_link,
+    link_of,
     main_links,
     position_of,
 )
@@ -21,6 +22,7 @@ from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Basis, Finding
 from ha_report.translation import Phrase
+from ha_report.wording.statements import describe_start
 from ha_report.wording.times import is_vague
 from reports.incident_list.entry_texts import phase_text
 from reports.summary.answer_data import StateLine
@@ -71,6 +73,9 @@ def planned_events(data: ClusterData) -> tuple[AccountLink, ...]:
     links: list[AccountLink | None] = []
     for work in planned_work_of(data)[-MAX_EVENTS:]:
         links += islice(trigger_links(data, work, None), 1)
+        if work.request is None and work.main_outage:
+            stops = work.main_outage.facts[:1]
+            links.append(link_of(LinkRole.TRIGGER, stops[0].begin, describe_start(stops, None), stops))
         if work.request and work.request.end != work.request.begin:
             links.append(end_link(LinkRole.TRIGGER, [work.request]))
     dated = {link.statement: link for link in links if link and link.time.time_us}

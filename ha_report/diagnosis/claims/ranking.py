@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
-from ha_report.cluster.event_lookups import END_OF_TIME, cluster_events
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, cluster_events
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.cluster.operations.folded_failures import failures, failures_of_resource
@@ -102,6 +102,8 @@ def ranks_of(data: ClusterData, claims: Mapping[int, Finding], rules: Mapping[st
         outage = _outage_relevance(data, finding, rule, restarted, held_back)
         if finding.resource and failed and all(is_cleaned_up(data, failure) for failure in failed):
             outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
+        if _is_past_of_a_lasting_outage(data, finding):
+            outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)
         if outage is OutageRelevance.OVER and later_incident_counts.get(id(finding)) == 0 and _left_ban(data, finding):
             outage = OutageRelevance.INSTANCE_IS_MISSING
         is_old = is_outdated(data, finding) or _is_stale_monitor_failure(data, finding, latest)
@@ -130,6 +132,17 @@ def _sequels(data: ClusterData, claims: Mapping[int, Finding]) -> set[int]:
             elif finding.basis is not Basis.NONE:
                 explained.add(incident.number)
     return {number for number, incident_number in later.items() if incident_number in explained}
+
+
+def _is_past_of_a_lasting_outage(data: ClusterData, finding: Finding) -> bool:
+    """Say whether the incidents of a claim were over before the one began that is still going on."""
+    own = incidents_about(data, finding)
+    return bool(own) and not any(each.lasts for each in own) and own[-1].span[1] < _latest_lasting_begin_us(data)
+
+
+@per_cluster
+def _latest_lasting_begin_us(data: ClusterData) -> int:
+    return max((incident.span[0] for incident in incidents_of(data) if incident.lasts), default=START_OF_TIME)
 
 
 def _left_ban(data: ClusterData, finding: Finding) -> bool:

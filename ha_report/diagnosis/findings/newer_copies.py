@@ -51,7 +51,7 @@ def _finding(data: ClusterData, setback: Setback) -> Finding:
         claim=Claim(lacks_redundancy=True),
     )
     context = outage_of_service(data, resource, setback.time_us - SECOND)
-    trouble = trouble_of_state(TroubleKind.REPLICATION, context=context)
+    trouble = trouble_of_state(TroubleKind.REPLICATION, time_us=setback.time_us, context=context)
     return decided_finding(data, trouble, draft, offer)
 
 

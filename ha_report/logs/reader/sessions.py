@@ -11,7 +11,8 @@ _MESSAGES_BY_PROGRAM = {
     r"|Connection (?:closed|reset) by ",
     "systemd-logind": r"New session |Removed session |Session \S+ logged out",
     "systemd": r"Start(?:ed|ing) (?:session-\w+\.scope - )?Session |session-\w+\.scope: (?:Succeeded|Deactivated|Consumed)",
-    r"[^\s:]+": r"pam_\w+\([\w-]+:session\): (?:session (?:opened|closed)|Could not set limit) |\(to \S+\) root on none",
+    r"[^\s:]+": r"pam_\w+\([\w-]+:session\): (?:session (?:opened|closed)|Could not set limit|deprecated reading) "
+    r"|\(to \S+\) root on none",
 }
 _SESSION_LINE = lazy_compile(
     "|".join(rf" (?:{program})(?:\[\d+\])?: (?:{message})" for program, message in _MESSAGES_BY_PROGRAM.items())

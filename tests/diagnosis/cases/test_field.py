@@ -34,7 +34,9 @@ def explains_state(data, report):
 def answer_explains_outages(data, report):
     down = {name for each in report.state.outages if each.trouble == "down" for name in primitives_in(data, each.name)}
     explained = {name for finding in report.findings for name in finding.claim.outages}
-    return down & explained <= {name for finding in report.answer.findings for name in finding.claim.outages}
+    shown = {finding.claim.number for finding in report.answer.findings}
+    told = (each for each in report.findings if not shown.isdisjoint((each.claim.number, each.claim.caused_by)))
+    return down & explained <= {name for finding in told for name in finding.claim.outages}
 
 
 def report_data(case):

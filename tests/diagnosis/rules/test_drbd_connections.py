@@ -74,8 +74,8 @@ def test_nothing_is_discarded_if_another_file_disagrees(tmp_path, files):
 @pytest.mark.parametrize(
     ("text", "level", "words"),
     [
-        (status("oak", "Primary", elm=UP), "OK", "nothing to do"),
-        (proc("VerifyS", "Primary", flags="r----s"), "OK", "nothing to do"),
+        (status("oak", "Primary", elm=UP), "OK", "Nothing is down"),
+        (proc("VerifyS", "Primary", flags="r----s"), "OK", "Nothing is down"),
         (status("oak", "Primary suspended:user,no-data,fencing", elm=WAITING), "CRITICAL", "frozen all I/O to r0"),
         (proc(UP, "Primary", flags="s-----"), "CRITICAL", "frozen all I/O to drbd0"),
         (status("oak", "Primary", "UpToDate quorum:no", elm=WAITING), "CRITICAL", "lost quorum"),

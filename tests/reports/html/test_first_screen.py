@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from ha_report.incidents.account.model import LinkRole, Tie
+from ha_report.incidents.account.model import LinkRole, Tie, main_links
 from reports.html.first_screen import MAX_CARDS, banner_of, first_screen
 from reports.html.page import render
 from reports.incident_list.account_rows import event_rows
@@ -53,7 +53,7 @@ def test_the_cards_are_the_sentences_of_the_answer(case):
 def test_of_many_events_five_are_shown_and_the_fault_is_one_of_them(case):
     fault = next(link for link in case.report.answer.events if link.role is LinkRole.FAULT)
     triggers = [fault._replace(role=LinkRole.TRIGGER) for _ in range(MAX_CARDS)]
-    cards = first_screen(with_answer(case.report, events=(*triggers, fault))).cards
+    cards = first_screen(with_answer(case.report, events=tuple(main_links([*triggers, fault], MAX_CARDS + 1)))).cards
     assert [card.tone for card in cards] == ["plain"] * 4 + ["fault"]
 
 

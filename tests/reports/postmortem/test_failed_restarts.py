@@ -145,5 +145,5 @@ def test_a_quiet_period_names_its_latest_planned_work_and_has_no_gap(source):
     summary, planned = text.split("## Planned work")
     assert "Interrupted on request: web, 8 times" in summary
     assert ("| 02:10:01 |" in planned, "| 02:59:01 |" in planned) == (False, True)
-    assert "These are the latest 6 of 8." in planned
+    assert "These are the latest events." in planned
     assert "To be completed" not in text

@@ -7,6 +7,7 @@ from ha_report.cluster.nodes.departures import leave_message
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.facts.episodes import Episode
 from ha_report.history.absences import Onset
+from ha_report.history.time_bounds import is_same_or_later
 from ha_report.results.finding import Basis, Finding
 
 _Loss = tuple[Episode, Finding]  # with the finding that it would get alone
@@ -17,10 +18,16 @@ def is_lost_with(data: ClusterData, earlier: Sequence[_Loss], loss: _Loss) -> bo
     first, episode = earlier[0][0], loss[0]
     if not (_is_unexplained(data, *earlier[0]) and _is_unexplained(data, *loss)):
         return False
-    if any(other.node == episode.node for other, _ in earlier):
+    if any(other.node == episode.node for other, _ in earlier) or _has_outlived(episode, first):
         return False
     is_alike = (first.fact.how, first.fact.others) == (episode.fact.how, episode.fact.others)
     return is_alike and abs(episode.departure.time_us - first.departure.time_us) <= NEW_MEMBERSHIP
+
+
+def _has_outlived(episode: Episode, first: Episode) -> bool:
+    """Say whether a node was seen after the loss of another, or was missed only after that one had been fenced."""
+    was_seen = is_same_or_later(episode.fact.begin.earliest_us, first.departure.time_us)
+    return was_seen or bool(first.fenced and episode.departure.time_us >= first.fenced.end_us)
 
 
 def _is_unexplained(data: ClusterData, episode: Episode, finding: Finding) -> bool:
