@@ -44,16 +44,18 @@ def test_hovering_tells_the_line_below_the_timeline(browser, timelines):
 
 
 def test_marks_are_walked_and_opened_with_the_keyboard(browser, timelines):
-    opened(browser, timelines["one failed start"])
+    opened(browser, timelines["32 nodes"])
+    press(browser, "0")
+    settled(browser)
     stops = "return document.querySelectorAll('#timeline .mark[tabindex=\"0\"]').length"
     WebDriverWait(browser, 5).until(lambda it: it.execute_script(stops) == 1)
     found(browser, "[data-plot]").send_keys(Keys.TAB)
-    kinds = []
+    visited = []
     for key in (Keys.ARROW_RIGHT, Keys.ARROW_DOWN, Keys.ARROW_UP):
-        kinds.append(browser.switch_to.active_element.get_attribute("class"))
+        visited.append(browser.switch_to.active_element)
         browser.switch_to.active_element.send_keys(key)
-    assert all("mark" in kind for kind in kinds)
-    assert len(set(kinds)) > 1
+    assert all("mark" in mark.get_attribute("class") for mark in visited)
+    assert len(set(visited)) == 3
     browser.switch_to.active_element.send_keys(Keys.SPACE)
     assert found(browser, "#timeline .mark-details").is_displayed()
     browser.switch_to.active_element.send_keys(Keys.ESCAPE)
@@ -81,7 +83,7 @@ def test_without_scripts_the_timeline_is_drawn_and_its_marks_are_links(browser, 
 
 
 def test_a_mark_that_another_stood_for_is_drawn_once_it_shows(browser, timelines):
-    opened(browser, timelines["a month"])
+    opened(browser, timelines["a year"])
     press(browser, "0")
     settled(browser)
     covered = browser.find_elements(By.CSS_SELECTOR, "#timeline .mark.under:not(:has(use))")

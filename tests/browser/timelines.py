@@ -23,6 +23,7 @@ def hostile():
 MADE = {
     "one failed start": lambda: (sample_data.nic_none(), [NO_ROUTE]),
     "a month": lambda: (months(nodes=2, resources=3, days=30), []),
+    "a year": lambda: (months(nodes=2, resources=3, days=365), []),
     "32 nodes": lambda: (months(nodes=32, resources=200, days=3), []),
     "hostile": lambda: (hostile(), []),
     "nothing": lambda: (sample_data.cluster_data(), []),
