@@ -20,7 +20,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
-from ha_report.incidents.fence_races import delay_statement, delays_between, race_statements
+from ha_report.incidents.fence_races import delay_s, delay_statement, delays_between, race_statements
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.nowhere_to_run import change_at, obstacles_during, why_nowhere
 from ha_report.incidents.outage_phases import (
@@ -39,7 +39,7 @@ from ha_report.wording.times import time_formatter
 
 MAX_OTHER_COURSES = 20  # each may take runs of the scheduler
 _WAITS = (PhaseKind.NOWHERE_TO_RUN, PhaseKind.FENCING)  # which can last until somebody steps in
-_NOTABLE_SHARE = 0.2  # of an outage; a quick operation that took less does not explain it
+_NOTABLE_SHARE = 0.2  # of an outage or a phase; a quick operation or a delay that took less does not explain it
 _REPAIR_COMMAND = lazy_compile(r"\b(?:crm\w*|pcs|stonith_admin) .*\b(?:cleanup|refresh|confirm|C)\b")
 
 
@@ -162,7 +162,11 @@ def _is_slow(operation_us: int, outage: ServiceOutage) -> bool:
 
 
 def _fencing_reasons(data: ClusterData, incident: Incident, stretch: PhaseStretch) -> Iterator[Statement]:
-    delays = delays_between(data, stretch.begin_us, stretch.end_us)
+    delays = {
+        node: line
+        for node, line in delays_between(data, stretch.begin_us, stretch.end_us).items()
+        if delay_s(line) * SECOND >= _NOTABLE_SHARE * stretch.length_us
+    }
     for fact in incident.troubles:
         if not stretch.begin_us <= order_of(fact) <= stretch.end_us:
             continue

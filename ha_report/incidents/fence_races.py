@@ -29,7 +29,7 @@ def delay_statement(line: Event, fact: Fact) -> Statement:
         requested, base, most = map(int, match.groups("0"))
         used = {"priority-fencing-delay": requested > 0, "pcmk_delay_base": base > 0, "pcmk_delay_max": most > base}
         settings = [name for name, is_used in used.items() if is_used]
-    length = duration_text(_delay_s(line))
+    length = duration_text(delay_s(line))
     text = Phrase("{node|A node} had to wait {length} before fencing", node=line.writer, length=length)
     if settings:
         text = Phrase("{what} ({why})", what=text, why=listed(settings))
@@ -63,7 +63,7 @@ def race_statements(data: ClusterData, incident: Incident) -> Iterator[Statement
     yield statement_of(Phrase("{winner} and {loser} asked to fence each other, and {winner} won", **nodes), [first])
     delays = delays_between(data, incident.span[0], end_us)
     lead_us = requests[loser, winner] - requests[winner, loser]
-    if _delay_s(delays.get(loser)) > _delay_s(delays.get(winner)):
+    if delay_s(delays.get(loser)) > delay_s(delays.get(winner)):
         yield delay_statement(delays[loser], first)
     elif lead_us > CLOCK_SKEW:
         length = duration_text(lead_us / SECOND)
@@ -72,7 +72,8 @@ def race_statements(data: ClusterData, incident: Incident) -> Iterator[Statement
         yield statement_of(Phrase("The logs show no delay that favoured {winner}", winner=winner), [first])
 
 
-def _delay_s(line: Event | None) -> float:
+def delay_s(line: Event | None) -> float:
+    """Return the length of the fence delay that a line announces; 0 without one."""
     match = _DELAY.fullmatch(line.value) if line and line.value else None
     if match is None:
         return 0

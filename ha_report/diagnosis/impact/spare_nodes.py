@@ -75,7 +75,10 @@ def no_spare_warning(data: ClusterData, failure: Failure) -> Iterator[str]:
     spares = (failures_at(data, name, node) for node in active_nodes(data) if node not in running)
     have_failed = all(any(other.operation == "start" for other in node_failures) for node_failures in spares)
     if len(data.nodes) > 1 and failure.node not in running and have_failed:
-        yield Phrase("No other node can take it over until the failure is fixed.")
+        yield Phrase(
+            "It now runs on {node}, and has no node left to fail over to until the failure is fixed.",
+            node=next(iter(running)),
+        )
 
 
 def steps_to_end_standby(data: ClusterData, failure: Failure, standby: list[str]) -> Iterator[str]:

@@ -122,6 +122,13 @@ def _steps_to_free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -
             "A socket unit holds port {port} on {node}. Stop and disable it. This lists those units:", **words
         )
         return inquiry.on_node(step, system.SOCKET_UNITS)
+    if holder.pid and _is_left_over(inquiry, holder):
+        step = Phrase(
+            "{process} is probably left over from the last run of {resource} on {node}. If so, kill it. To check:",
+            resource=inquiry.resource,
+            **words,
+        )
+        return inquiry.on_node(step, system.PROCESS.fill(pid=str(holder.pid)))
     if holder.pid and has_systemd(inquiry.data):
         step = Phrase(
             "Stop {process} on {node}, or give it another port. If it has a unit, disable that too. This shows the unit:",
@@ -131,6 +138,18 @@ def _steps_to_free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -
     step = Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words)
     command = system.PROCESS.fill(pid=str(holder.pid)) if holder.pid else networking.LISTENERS
     return inquiry.on_node(step, command)
+
+
+def _is_left_over(inquiry: Inquiry, holder: ListeningPort) -> bool:
+    """Say whether the holder is the service's own program, and the service last ran here just before it failed."""
+    runs = [run for run in run_intervals_of(inquiry.data, inquiry.resource) if run.node == inquiry.node]
+    period = inquiry.trouble.period
+    if not runs or period is None or not _belongs_to_service(inquiry, holder):
+        return False
+    last = max(runs, key=lambda run: run.begin_us)
+    if last.end_us is None:
+        return False
+    return period.begin_us - ONE_TRANSITION <= last.end_us <= period.end_us
 
 
 def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:

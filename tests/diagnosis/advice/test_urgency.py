@@ -72,7 +72,7 @@ def test_a_failure_beside_a_running_service_says_where_it_runs_and_that_no_other
     verdict = report_on(status(tmp_path / "in", ONLINE, "Started node01")).headline
     assert verdict.sentence.startswith("r_web could not start on node02: ")
     assert verdict.finding.outcome == "it runs on node01"
-    assert "No other node can take it over" in verdict.cause
+    assert "It now runs on node01, and has no node left to fail over to" in verdict.cause
 
 
 def test_a_third_node_can_take_over(tmp_path):
@@ -82,7 +82,7 @@ def test_a_third_node_can_take_over(tmp_path):
         for finding in diagnosed(status(tmp_path / "in", nodes, "Started node01"))
         if finding.severity == "error"
     ]
-    assert "no other node" not in finding.cause
+    assert "no node left" not in finding.cause
 
 
 @pytest.mark.parametrize(

@@ -41,6 +41,7 @@ from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
 from ha_report.translation import Phrase
 from ha_report.troubles import from_failures
 from ha_report.troubles.model import Trouble
+from ha_report.wording.phrases import shortened
 
 _LOAD = lazy_compile(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
 _SHORTEST_ADVISED_S = 60
@@ -155,7 +156,7 @@ def _last_messages_sentence(agent_lines: list[Evidence]) -> Phrase:
     """Return the sentence about what the agent logged last before the timeout."""
     if not agent_lines:
         return Phrase("No line in these files shows what the agent was waiting for.")
-    messages = Phrase.joined([agent_line_message(line).rstrip(".") for line in agent_lines], "; ")
+    messages = Phrase.joined([shortened(agent_line_message(line)) for line in agent_lines], "; ")
     return Phrase("The agent's last messages: {messages}.", messages=messages)
 
 
