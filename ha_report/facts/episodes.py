@@ -71,7 +71,7 @@ def episodes(data: ClusterData) -> dict[Departure, Episode]:
     absence_by_departure = {absence.departure: absence for absence in absences(data)} if departures(data) else {}
     by_departure = {}
     for departure in departures(data):
-        absence = absence_by_departure.get(departure) or absence_at(data, departure.node, departure.time_us)
+        absence = absence_by_departure.get(departure) or _absence_around(data, departure)
         fact = absent_facts(data)[absence] if absence else _fact_without_absence(data, departure)
         death = causing_death(data, departure)
         by_departure[departure] = Episode(
@@ -84,6 +84,16 @@ def episodes(data: ClusterData) -> dict[Departure, Episode]:
             death=death and death_facts(data)[death],
         )
     return by_departure
+
+
+def _absence_around(data: ClusterData, departure: Departure) -> Absence | None:
+    """Return the absence in which a departure falls.
+
+    A node that is cut off has been running, so it had come back from an earlier fencing, even if no line shows that.
+    """
+    absence = absence_at(data, departure.node, departure.time_us)
+    fenced = absence.fenced if absence and departure.kind == "cut off" else None
+    return None if fenced and fenced.end_us < departure.time_us - LONGEST_TOKEN else absence
 
 
 def _fact_without_absence(data: ClusterData, departure: Departure) -> Fact:
