@@ -5,11 +5,12 @@ from operator import attrgetter
 
 from ha_report.cluster.changes.model import COMMAND, FILE, KERNEL, NODE_KINDS, SETTING, Change, describe_change
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import members_in, parents_of
+from ha_report.cluster.config.lookups import corosync_node_list, members_in, parents_of
 from ha_report.cluster.config.service_names import matches_program_name
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name, has_name
+from ha_report.cluster.nodes.node_network import base_interface_name, network_at
 from ha_report.cluster.time_tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
 from ha_report.evidence.gather import evidence_on
 from ha_report.evidence.voice import voice_of_resource
@@ -29,6 +30,7 @@ _AFFECTS_STACK = lazy_compile(
     r"|^(?:reboot|shutdown|poweroff|halt|ip6?tables|nft|firewall-cmd|ufw|ifdown|nmcli|date|timedatectl|hostnamectl)(?: |$)"
     r"|^systemctl (?:reboot|poweroff)|^ip .*\b(?:set|del|flush)\b|^(?:crm|pcs) (?:cluster|node|stonith) "
 )
+_ADDRESS_COMMAND = lazy_compile(r"ip (?:-\S+ )*a(?:ddr(?:ess)?)? .*\bdev (?P<card>[\w.-]+)")
 _STOP_COMMAND = lazy_compile(r"(?:systemctl|service) .*\bstop\b|(?:pkill|killall) ")
 _FENCING_PROPERTY = lazy_compile(r"property (?:stonith|fencing|priority-fencing|startup-fencing|no-quorum)")
 
@@ -44,6 +46,8 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
     names = [base_name(name) for name in (finding.resource, *finding.claim.resources[:_MAX_RESOURCES]) if name]
     resources = {*names, *(parent.id for name in names for parent in parents_of(data, name))}
     related = [change for change in recent if _concerns(finding, resources, change, end_us)]
+    if finding.claim.topic is Topic.NETWORK and not resources:
+        related = [change for change in related if not _is_to_other_card(data, change)]
     if finding.resource and finding.claim.topic is not Topic.FAULT:  # nothing failed, so it has no evidence
         related += _stop_commands(data, finding, names[0], recent)
     if not related:  # then those to the rest of its group, such as its address
@@ -94,6 +98,17 @@ def _affects_stack(change: Change, end_us: int) -> bool:
     if change.kind == COMMAND and change.command:
         return end_us - change.time_us <= RECENT_COMMAND and bool(_AFFECTS_STACK.search(change.command))
     return change.kind == KERNEL or bool(_AFFECTS_STACK.search(change.subject))
+
+
+def _is_to_other_card(data: ClusterData, change: Change) -> bool:
+    """Say whether a command changed the addresses of a card that is known to carry none of corosync's links."""
+    command = _ADDRESS_COMMAND.match(change.command or "")
+    network = network_at(data, change.node, change.time_us) if command else None
+    if command is None or network is None:
+        return False
+    addresses = (address for node in corosync_node_list(data) if node.name == change.node for address in node.addresses)
+    rows = [network.find_address(address) for address in addresses]
+    return bool(rows) and all(row and base_interface_name(row.interface) != command["card"] for row in rows)
 
 
 def _fits_fault(finding: Finding, change: Change) -> bool:
