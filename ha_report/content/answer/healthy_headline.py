@@ -7,6 +7,7 @@ from itertools import chain
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import InputFile
+from ha_report.cluster.model.file_formats import is_log_format
 from ha_report.cluster.nodes.drbd_status import devices_in_sync
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
@@ -124,6 +125,9 @@ def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> 
         return Phrase("The cluster reports no problem now")
     if has_logs(data):
         return Phrase("Nothing failed in this period")
+    formats = (name for entry in data.inputs for name in (entry.format or "").split(", "))
+    if all(name and not is_log_format(name) for name in formats):
+        return Phrase("No failure is listed, but no cluster log was read")
     return Phrase("No failure is listed, but the files have no cluster messages from this period")
 
 

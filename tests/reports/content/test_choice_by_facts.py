@@ -74,5 +74,6 @@ def test_starting_a_node_restores_no_service_while_all_are_running(read):
     assert "restore the service" not in ticket
 
 
-def test_a_healthy_status_says_once_that_there_are_no_messages(read):
-    assert render(report_of(read(files={"crm_mon.txt": status(*RUNNING)}))).count("no cluster messages") == 1
+def test_a_healthy_status_says_once_that_no_log_was_read(read):
+    text = render(report_of(read(files={"crm_mon.txt": status(*RUNNING)})))
+    assert (text.count("no cluster log was read"), text.count("no cluster messages")) == (1, 0)
