@@ -17,7 +17,6 @@ from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import explanatory_findings
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import course_of
-from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.results.finding import Finding, Topic
 from ha_report.translation import Phrase
@@ -32,7 +31,7 @@ def short_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     sequels = tuple(sequels_of(data, choice.subject, headline.finding))
     answer = Answer(
         incident=incident.number if incident else None,
-        state_lines=_state_lines(data, state, headline, incident),
+        state_lines=_state_lines(data, state, headline, choice),
         risk_lines=remaining_risk_lines(data, state, incident),
         headline=headline,
         sequels=sequels,
@@ -76,9 +75,8 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     return answer._replace(plan=plan_of(own, answer.other_troubles, extra))
 
 
-def _state_lines(
-    data: ClusterData, state: ServiceState, headline: Headline, incident: Incident | None
-) -> tuple[StateLine, ...]:
+def _state_lines(data: ClusterData, state: ServiceState, headline: Headline, choice: Choice) -> tuple[StateLine, ...]:
+    incident = choice.subject.incident
     lines = state_lines_of(
         data,
         state,
@@ -87,6 +85,7 @@ def _state_lines(
         is_sure=not _may_not_serve(data, headline.finding),
         has_logs=has_logs(data),
         told=incident,
+        is_about_present=choice.is_about_present,
     )
     return *lines, *(StateLine("caveat", None, caveat) for caveat in data.caveats)
 

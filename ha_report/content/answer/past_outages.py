@@ -29,10 +29,27 @@ def recovered_lines(data: ClusterData, told: Incident | None, *, is_healthy: boo
 def _lines(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iterator[StateLine]:
     outages = [with_planned_stop(data, outage) for incident in incidents for outage in incident.outages]
     still_down = {outage.service for outage in outages if outage.end is None}
-    if past := [outage for outage in outages if outage.service not in still_down and _is_proven(outage)]:
+    if past := _outermost([outage for outage in outages if outage.service not in still_down and _is_proven(outage)]):
         yield StateLine(
             "plain", label, _text(data, past, incidents[0]), ids_of(*(fact for each in past for fact in each.facts))
         )
+
+
+def _outermost(outages: Sequence[ServiceOutage]) -> list[ServiceOutage]:
+    """Drop the outages that lie within another of their service, as that of a disabled part does."""
+
+    def span_of(outage: ServiceOutage) -> tuple[int, int]:
+        return order_of(outage.facts[0]), max(fact.span[1] for fact in outage.facts)
+
+    down_until: dict[str, int] = {}
+    inner = set()
+    for outage in sorted(outages, key=lambda outage: (span_of(outage)[0], -span_of(outage)[1])):
+        end_us = span_of(outage)[1]
+        if end_us <= down_until.get(outage.service, -1):
+            inner.add(id(outage))
+        else:
+            down_until[outage.service] = end_us
+    return [outage for outage in outages if id(outage) not in inner]
 
 
 def _is_proven(outage: ServiceOutage) -> bool:

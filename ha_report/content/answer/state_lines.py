@@ -60,6 +60,7 @@ def state_lines_of(
     is_sure: bool = True,
     told: Incident | None = None,
     has_logs: bool = True,
+    is_about_present: bool = False,
 ) -> tuple[StateLine, ...]:
     """Return the state lines, the most severe first.
 
@@ -71,8 +72,9 @@ def state_lines_of(
         *degraded_lines(data, state),
         *overall_lines(data, state, is_sure=is_sure),
         *count_lines(data, state),
-        *recovered_lines(data, told, is_healthy=is_healthy),
     ]
+    if told or not is_about_present:
+        lines += recovered_lines(data, told, is_healthy=is_healthy)
     may_have_failed = has_failures or state.has_trouble or _unread_resources_text(data)
     if not (may_have_failed or facts_of(data, FactKind.FENCING_FAILED)):
         lines += nothing_failed_lines(state, has_logs=has_logs)
@@ -162,7 +164,7 @@ def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapp
 
 def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     """Return when the first of some facts began; None if only the last status shows it."""
-    first = min(facts, key=order_of, default=None)
+    first = min((fact for fact in facts if not _is_mere_gap(fact)), key=order_of, default=None)
     if first is None or first.time_us is None:
         return None
     status_times = known_times(snapshot for snapshot in data.snapshots if snapshot.format != "cib")
@@ -172,6 +174,11 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     if first.begin.earliest_us is None and first.follows is None and is_time_of_status and is_at_end_of_files:
         return None
     return Bounds(first.span[0], first.time_us)  # an open lower bound is worded as "or earlier"
+
+
+def _is_mere_gap(fact: Fact) -> bool:
+    """Say whether the files only lose sight of a resource, as when it moves to a node whose log is missing."""
+    return fact.kind is FactKind.UNSEEN and fact.follows is None and fact.how is None
 
 
 def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:

@@ -47,6 +47,7 @@ class Choice(NamedTuple):
     subject: Subject
     others: Sequence[Subject] = ()  # that are going on at the same time
     considered: Sequence[Finding] = ()  # all findings that were in question
+    is_about_present: bool = False  # nobody asked what happened before
 
 
 def choose_subject(
@@ -72,7 +73,8 @@ def choose_subject(
     if subject.incident and not subject.findings:
         subject = next(candidates.possible_causes_of(subject.incident), subject)
     others = {id(each): each for each in (*urgent, *candidates.errors_outside_incidents(), *candidates.stopped_nodes())}
-    return Choice(subject, [each for each in others.values() if each is not subject], candidates.findings)
+    besides = [each for each in others.values() if each is not subject]
+    return Choice(subject, besides, candidates.findings, is_about_present=question.asked_us is not None)
 
 
 class _Candidates:
