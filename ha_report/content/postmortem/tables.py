@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.grouping import grouped
 from ha_report.content.answer.events import MAX_EVENTS
 from ha_report.content.postmortem.blocks import Blocks, Row, as_sentence, paragraph, table
 from ha_report.content.postmortem.cause_sentences import with_certainty
@@ -23,9 +24,10 @@ def downtime_table(data: ClusterData, report: Report) -> Blocks:
     if entry is None or entry.number is None:
         return ()
     outages = incidents_of(data)[entry.number - 1].outages
+    by_service = grouped(outages, lambda outage: outage.service)
     rows: list[Row] = []
     for service, length in entry.downtimes:
-        facts = ids_of(*(fact for outage in outages if outage.service == service for fact in outage.facts))
+        facts = ids_of(*(fact for outage in by_service.get(service, ()) for fact in outage.facts))
         rows.append(Row((service, length_text(length) if rows else downtime_text(entry)), facts or entry.facts))
     follows_planned_stop = any(with_planned_stop(data, outage).includes_planned_stop for outage in outages)
     head = Phrase("Downtime without the planned stop") if follows_planned_stop else Phrase("Downtime")

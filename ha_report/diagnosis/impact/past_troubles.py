@@ -1,6 +1,6 @@
 """Adapts a remedy to the current state: drops disruptive steps if the trouble is over, or marks those that restore service."""
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice import Command
@@ -39,8 +39,12 @@ def _last_outage_of_service(data: ClusterData, finding: Finding) -> ServiceOutag
     service = service_of(data, finding.resource) if finding.resource and claim.failures else None
     if service is None or not claim.incidents:
         return None
-    outages = incidents_of(data.whole or data)[claim.incidents[-1] - 1].outages
-    return next((outage for outage in reversed(outages) if outage.service == service.name), None)
+    return _last_outages(data.whole or data, claim.incidents[-1]).get(service.name)
+
+
+@per_cluster
+def _last_outages(data: ClusterData, incident_number: int) -> dict[str, ServiceOutage]:
+    return {outage.service: outage for outage in incidents_of(data)[incident_number - 1].outages}
 
 
 def _is_ended_by(data: ClusterData, finding: Finding, outage: ServiceOutage) -> bool:

@@ -107,6 +107,8 @@ def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Find
 
 def root_of(finding: Finding, findings: Sequence[Finding]) -> Finding:
     """Follow the links from a finding to its cause, until one is certain of its own."""
+    if finding.claim.caused_by is None:
+        return finding
     untried = {each.claim.number: each for each in findings if each is not finding and each.claim.number is not None}
     while finding.claim.caused_by in untried and not finding.is_cause_certain:
         finding = untried.pop(finding.claim.caused_by)
