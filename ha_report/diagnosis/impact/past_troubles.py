@@ -1,6 +1,6 @@
 """Adapts a remedy to the current state: drops disruptive steps if the trouble is over, or marks those that restore service."""
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice import Command
@@ -42,7 +42,7 @@ def _last_outage_of_service(data: ClusterData, finding: Finding) -> ServiceOutag
     return _last_outages(data.whole or data, claim.incidents[-1]).get(service.name)
 
 
-@per_cluster
+@per_window
 def _last_outages(data: ClusterData, incident_number: int) -> dict[str, ServiceOutage]:
     return {outage.service: outage for outage in incidents_of(data)[incident_number - 1].outages}
 
