@@ -59,7 +59,7 @@ def _steps_to_trace(data: ClusterData, failure: Failure) -> Iterator[str]:
     if restarts:
         yield Phrase(
             "The agent gave no reason, so trace its next {operation} into {folder}. Switching the trace on, and later off"
-            " with {command}, can restart {resource} wherever it runs:",
+            " with {command}, can restart {resource} wherever it runs, and so interrupt it:",
             command=switch_off,
             **words,
         )

@@ -45,8 +45,8 @@ def test_missing_capacity_leads_to_the_resource_that_took_it():
     text = shown(BUNDLES / "capacity-taken.tar.xz")
     assert "radio-test has a higher priority, and takes 2 of gsmr_lines on node03" in text
     assert text.count("--show-utilization") == 1
-    answer, others = text.split("Other incidents")
-    assert "lost its connection to the ping target" not in answer
+    assert "lost its connection to the ping target" not in text
+    others = shown(BUNDLES / "capacity-taken.tar.xz", "--all").partition("Other incidents")[2]
     assert "lost its connection to the ping target" in others
     assert "timetable had nowhere to run: Someone set feed_schema=4.10" in others, "without the scheduler's inputs"
 

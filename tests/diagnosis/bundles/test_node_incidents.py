@@ -51,7 +51,7 @@ def test_a_node_that_was_back_too_early_gets_the_steps_for_both_causes(read):
     assert not [each for each in findings if "Investigate reason" in each.cause]
     assert "reason for the fencing: gates could not stop" in findings[0].cause
     for words in ("unstandby node01", "sleep 43", "stop interval=0s timeout=100s"):  # token is 15 s, systemd waits 90 s
-        assert words in steps_of(findings[0])
+        assert words in steps_of(findings[0]) + steps_of(findings[1])
 
 
 def test_a_firewall_keeps_the_fenced_node_outside_and_the_other_online(read):

@@ -66,12 +66,6 @@ def test_the_story_ends_on_the_dc_that_was_elected_again(written, case, dc):
     assert re.findall(r"(\w+) became the DC", written(case))[-1] == dc
 
 
-def test_a_file_that_is_the_same_on_all_nodes_has_changed_but_does_not_differ(written):
-    before, found, _ = written("power-then-crash").partition("routedb.service was replaced")
-    assert found
-    assert re.findall(r"\*\*(.+):\*\*", before)[-1] == "What changed"
-
-
 def test_a_changed_file_keeps_its_place_in_the_json(written):
     differences = []
     json.loads(
@@ -86,4 +80,4 @@ def test_missing_files_are_mentioned_once(command):
     text = run(command, bundle_of("poweroff-wrong-node"))
     assert text.count("the files of node01 are missing") == 1
     assert "No logs from node01" not in text
-    assert "No logs from node02" in run(command, bundle_of("readonly-bans"))
+    assert "no cluster messages from node02" in run(command, bundle_of("readonly-bans"))

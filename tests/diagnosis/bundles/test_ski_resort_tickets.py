@@ -42,7 +42,7 @@ def test_the_agent_of_an_earlier_incident_does_not_stand_under_a_lost_node(ticke
 @pytest.mark.parametrize(
     ("case", "label", "command"),
     [
-        ("stopped-by-hand-masked", "Trigger:", "systemctl stop"),
+        ("stopped-by-hand-masked", "What changed:", "systemctl stop"),
         ("tidy-up-crash", "What changed:", "mv /etc/ski/liftgate.csv"),
     ],
 )

@@ -265,9 +265,6 @@ def slow_stop_fault(service: UnitInquiry) -> Fault | None:
     why = inquiry.fact(Phrase("The cluster gave up before systemd did."), log_match[1].source, stop_timeout.source)
     setting = service.untried_setting("ExecStop", "KillSignal", "KillMode", "TimeoutStopSec", "TimeoutSec")
     faulty_setting = setting if setting and not setting.name.startswith("Timeout") else None
-    if faulty_setting is None and evidence_on(inquiry.data, inquiry.trouble).stated_wait:
-        command = service.unit.get("ExecStop")  # the timeouts are only how it ended, but this shows what was waiting
-        return service.fault(CERTAIN, "", command, (), [], UNIT_RUN_FAULT) if command else None
     longer = set_timeout(
         inquiry.data,
         resource.id,
@@ -275,6 +272,9 @@ def slow_stop_fault(service: UnitInquiry) -> Fault | None:
         None,
         max(round(systemd_timeout_s), 2 * cluster_timeout_s) + _STOP_MARGIN_S,
     )
+    if faulty_setting is None and evidence_on(inquiry.data, inquiry.trouble).stated_wait:
+        command = service.unit.get("ExecStop")  # the timeouts are only how it ended, but this shows what was waiting
+        return service.fault(CERTAIN, "", command, tuple(longer), [], UNIT_RUN_FAULT)
     step = Phrase("Otherwise have systemd kill it sooner.")
     sooner = service.override_steps(
         f"TimeoutStopSec={max(cluster_timeout_s - _STOP_MARGIN_S, cluster_timeout_s // 2, 1)}"
