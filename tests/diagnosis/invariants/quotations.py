@@ -15,7 +15,23 @@ def stands_in(quotation, text):
     """Each clause is there word for word; a quotation joins lines with punctuation, and leaves out with "…"."""
     quotation = re.sub(r"&#?\w{2,4};", " ", quotation)  # the semicolon of an entity ends no clause
     clauses = re.split(r"…|[;:,.] |\n|\*{6}\S*", quotation)
-    return all("".join(words_of(clause)) in "".join(words_of(text)) for clause in clauses)
+    lines = ["".join(words_of(line)) for line in text.split("\n")]
+    letters = ("".join(words_of(clause)) for clause in clauses)
+    return all(
+        each in "".join(lines) or any(runs_over(each, lines[first:]) for first in range(len(lines))) for each in letters
+    )
+
+
+def runs_over(letters, lines):
+    """A clause ends one line and goes on in the next, after that line's header."""
+    for line in lines:
+        if letters in line:
+            return True
+        taken = max(count for count in range(len(letters)) if line.endswith(letters[:count]))
+        if not taken:
+            return False
+        letters = letters[taken:]
+    return False
 
 
 def quotations_in(title):
@@ -38,5 +54,5 @@ def misquotations(case):
             quotations += [(clue.text, clue.proof) for clue in clues if clue.program]
         for words, lines in quotations:
             sources = sorted(Source(line.file, line.line) for line in lines)
-            if not stands_in(words, " ".join(case.data.quotes.evidence(source).text for source in sources)):
+            if not stands_in(words, "\n".join(case.data.quotes.evidence(source).text for source in sources)):
                 yield f"{finding.rule}: {words!r} is not in {sources}"

@@ -84,7 +84,8 @@ def test_running_twice_is_no_response(case):
 @each_case(["field/clusters/two-links-two-levels"])
 def test_a_trouble_whose_end_set_a_move_off_is_not_its_cause(case):
     trigger, fault, *_ = case.report.incidents[-1].account
-    assert (trigger.kind, trigger.tells_end, fault.title) == (FactKind.PING_LOST, True, None)
+    assert (trigger.kind, trigger.tells_end) == (FactKind.PING_LOST, True)
+    assert fault.title.startswith("The fencing of node01 failed")  # which is why it cannot start again
 
 
 def recorded_account(seed, number=1):
