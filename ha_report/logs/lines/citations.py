@@ -10,6 +10,7 @@ from ha_report.logs.lines.quotes import MAX_QUOTE_LENGTH
 
 _NEARBY_LINES = 20
 _MAX_SOURCES = 20
+_MAX_STATEMENT_LINES = 4
 _JOINT = lazy_compile(r"…|[;:,.] ")  # where a quotation may leave something out, or go on in another line
 _LAYOUT = lazy_compile(r"&#?\w{2,4};|#0\d\d|\\+[nrt]|\x1b\[[\d;]*m|[\W_]")
 
@@ -42,12 +43,25 @@ def _lines_with(data: ClusterData, pieces: Sequence[str], first: Evidence) -> tu
     letters = {run: "".join(_letters(line.text) for line in run) for run in runs}
     cited: dict[int, Evidence] = {}
     for piece in pieces:
-        run = next((run for run in runs if piece in letters[run]), None)
+        run = next((run for run in runs if piece in letters[run]), None) or _statement_with(data, piece, first, nearby)
         if run is None:
             return ()
         for line in run:
             cited.setdefault(line.line, line)
     return tuple(cited.values())
+
+
+def _statement_with(
+    data: ClusterData, piece: str, first: Evidence, nearby: Sequence[Evidence]
+) -> tuple[Evidence, ...] | None:
+    """Return the fewest lines around `first` whose messages have a piece, as if they had no headers."""
+    around = [line for line in nearby if abs(line.line - first.line) < _MAX_STATEMENT_LINES]
+    messages = [_letters(data.fields_of(line.text).message) for line in around]
+    for count in range(2, _MAX_STATEMENT_LINES + 1):
+        for start in range(len(around) - count + 1):
+            if piece in "".join(messages[start : start + count]):
+                return tuple(around[start : start + count])
+    return None
 
 
 def _letters(text: str) -> str:

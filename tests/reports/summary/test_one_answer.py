@@ -102,3 +102,10 @@ def test_both_laws_hold_on_the_bundles_from_the_lab(folder):
     with data_of(folder) as data:
         case = Diagnosed(folder, data)
         assert [*one_fault(case), *way_back(case)] == []
+
+
+@each_case(["field/machines/unit-sandbox--collect"])
+def test_the_answer_has_the_cause_on_each_node(case):
+    titles = " ".join(finding.title for finding in case.report.answer.findings)
+    assert "AppArmor" in titles
+    assert "ProtectSystem" in titles
