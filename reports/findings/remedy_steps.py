@@ -5,10 +5,10 @@ from collections.abc import Collection, Iterable, Sequence
 from itertools import groupby, pairwise
 from typing import NamedTuple, Protocol, cast
 
-from reports.findings.planned_steps import CLEANUP_COMMAND, PlannedStep, planned_steps, steps_in
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
+from reports.findings.planned_steps import CLEANUP_COMMAND, PlannedStep, planned_steps, steps_in
 from reports.text.formatting import list_text
 
 EFFECTS = {
@@ -135,12 +135,6 @@ def remedy_steps(
     return numbered(steps_in(texts, default_node, resource), nodes)
 
 
-
-
-
-
-
-
 def numbered_steps(finding: Finding, nodes: Collection[str]) -> list[RemedyStep]:
     """Return the steps of a single finding."""
     return numbered(planned_steps(finding), nodes)
@@ -157,8 +151,6 @@ def numbered(plan: Iterable[PlannedStep], nodes: Collection[str]) -> list[Remedy
         machines |= {command.text: command.machine for command in commands}
         steps.append(RemedyStep(step.sentence, commands, step.kind, number, step.restores_only_nodes))
     return steps
-
-
 
 
 def group_under_headings(steps: Sequence[RemedyStep]) -> list[tuple[str, list[RemedyStep]]]:

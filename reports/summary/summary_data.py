@@ -9,11 +9,10 @@ from datetime import datetime, tzinfo
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
-from reports.summary.answer_data import Answer, Headline, StateLine
 from ha_report.cluster.model.core import ClusterFacts, Evidence, FailedOperation, Source
 from ha_report.history.service_state_model import ServiceState
 from ha_report.results.finding import Finding
-from ha_report.translation import Phrase
+from reports.summary.answer_data import Answer, Headline, StateLine
 from reports.text.local_times import in_zone
 
 CERTAIN_TROUBLES = ("down", "runs twice", "not promoted")
@@ -32,10 +31,6 @@ class FailureGroup(NamedTuple):
     last_time: datetime | None
     exit_reasons: tuple[str, ...]  # distinct, in order of time
     sources: tuple[Source, ...]
-
-
-
-
 
 
 class Proof(NamedTuple):

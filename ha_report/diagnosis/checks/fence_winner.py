@@ -3,9 +3,6 @@
 import re
 from collections.abc import Iterator
 
-from ha_report.translation import Phrase
-from ha_report.diagnosis.advice import set_default
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
     is_promotable,
@@ -13,7 +10,8 @@ from ha_report.cluster.config.lookups import (
     property_source,
 )
 from ha_report.cluster.model.configuration import ConfiguredResource
-from ha_report.diagnosis.advice import set_meta, set_property
+from ha_report.diagnosis.advice import set_default, set_meta, set_property
+from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.checks import fencing
 from ha_report.diagnosis.checks.cluster import (
     TWO_NODES,
@@ -38,6 +36,7 @@ from ha_report.diagnosis.checks.verdicts import (
 from ha_report.history.last_state import promoted_nodes, resource_location
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import milliseconds, score_of
+from ha_report.translation import Phrase
 
 _SHORTEST_PRIORITY_DELAY_S = 15  # that is advised
 
