@@ -112,8 +112,9 @@ def _times_of_collection(data: ClusterData) -> dict[str, int | None]:
             since_us = last_of(last_us - ONE_GATHERING, cib.last_operation_us)
             output_times = known_times(outputs.get(_folder(cib.file), ()))
             times[cib.file] = min([last_us, *(time_us for time_us in output_times if time_us >= since_us)])
-            if last_us < since_us <= last_us + ONE_GATHERING:  # dated by a clock that is behind another node's
-                times[cib.file] = since_us
+            if last_us < since_us <= last_us + ONE_GATHERING:  # its node's clock is behind, so take another node's
+                others = known_times(file for file in data.facts if file.time_us and file.time_us >= since_us)
+                times[cib.file] = min((each for each in others if each <= last_us + ONE_GATHERING), default=since_us)
     return times
 
 

@@ -6,6 +6,8 @@ from pathlib import Path
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
 from ha_report.history.final_status import members_of
 from ha_report.history.last_state import is_down_now, is_node_up
 from ha_report.history.model import INACTIVE_STATES, RUNNING_STATES
@@ -105,3 +107,8 @@ def test_logs_statuses_and_outputs_of_another_bundle_agree(folder):
         assert list(against_checkpoints(readings, whole)) == []
         assert list(turned_by_removals(readings, whole, folder.name)) == []
         assert list(disagreements(whole, full_report(whole, findings_of(whole)))) == []
+
+
+@each_case(["field/whole/hbreport-xen-corosync-killed"])
+def test_the_cib_of_a_node_whose_clock_is_behind_makes_nothing_run_twice(case):
+    assert not facts_of(case.data, FactKind.RAN_TWICE)
