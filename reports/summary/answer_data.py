@@ -4,9 +4,11 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.incidents.account.model import AccountLink
-from ha_report.results.finding import Finding
+from ha_report.results.finding import Aspect, Finding
 from ha_report.translation import Phrase
 from reports.findings.planned_steps import PlannedStep
+
+_MAX_REASONS = 2
 
 
 class StateLine(NamedTuple):
@@ -43,6 +45,12 @@ class Sequel(NamedTuple):
 
     label: str  # "Still in the way"
     finding: Finding
+
+    @property
+    def reasons(self) -> list[str]:
+        """The first sentences on its cause, if it keeps a service down."""
+        causes = [part.sentence for part in self.finding.parts if part.aspect is Aspect.CAUSE]
+        return causes[:_MAX_REASONS] if self.finding.claim.outages else []
 
 
 class Answer(NamedTuple):

@@ -76,7 +76,7 @@ def test_three_further_troubles_are_named_and_the_rest_are_counted(case):
     troubles = [case.report.headline.finding._replace(title=f"trouble {number}") for number in range(5)]
     report = with_answer(case.report, sequels=(Sequel("Then", troubles[0]),), other_troubles=tuple(troubles[1:]))
     [listed] = of_class(verdict_of(report), "sequels")
-    *named, rest = text_lines(listed, left_out={"tag"})
+    *named, rest = text_lines(listed, left_out={"tag", "reason"})
     assert named == ["Then: trouble 0", "Also found: trouble 1", "Also found: trouble 2"]
     assert rest == "2 more findings"
 
@@ -106,3 +106,9 @@ def test_a_command_that_has_a_card_is_not_repeated_beside_the_steps():
         return ["vreni ran" in each.text for each in (*screen.cards, *screen.explanation)].count(True)
 
     assert mentions(first_screen(report)) == mentions(first_screen(with_answer(report, events=()))) == 1
+
+
+@each_case(["field/desk/hana-sfail-no-takeover"])
+def test_what_keeps_a_service_down_comes_with_its_reason(case):
+    [reason] = texts_in(verdict_of(case.report), "reason")
+    assert "eth2 on node01 has no carrier" in reason
