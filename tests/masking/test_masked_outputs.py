@@ -116,7 +116,7 @@ def test_the_index_of_a_fleet_and_its_outputs_have_no_secret(bundle, tmp_path):
     assert "the server refused" in stored
     assert "password=******" in asked
     assert len(pages) == 7
-    without_hashes = [re.sub(r"'sha256-[\w+/=]+'", "", text) for text in (stored, *pages)]
+    without_hashes = [re.sub(r"sha256-[\w+/]{43}=", "", text) for text in (stored, *pages)]
     assert not [text for text in without_hashes if "Qv7" in text or "QvN" in text]
 
 
