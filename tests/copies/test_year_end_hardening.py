@@ -19,7 +19,7 @@ from tests.support.paths import ROOT
         ("p-stale-crash", "repuser has expired on node01", "pg_basebackup -h"),
         ("r-rename", "after /etc/redis/redis.conf changed", "rename-command"),
         ("r-shutdown", "stopped from outside the cluster", "monitor on node02: the server was not running when"),
-        ("p-expired", "No replica to take over", "Nothing failed"),
+        ("p-expired", "No replica to take over", "Down now"),
         ("p-killed", "rm /var/lib/pgsql/tmp/PGSQL.lock", "says: /bin/cp"),
         ("p-healthy", "No failure is listed", "No replica to take over"),
         ("p-maxconn", "promotion of pgsql was still under way on node02", "Check the promotion scores"),

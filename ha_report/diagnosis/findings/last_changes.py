@@ -21,7 +21,7 @@ from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 from ha_report.troubles.decided import trouble_of_finding
-from ha_report.troubles.model import Trouble
+from ha_report.troubles.model import Trouble, TroubleKind
 from ha_report.wording.phrases import format_date_time, format_time, listed
 
 _MAX_REPORTED, _MAX_RESOURCES = 3, 20
@@ -61,6 +61,8 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
 def _can_follow_change(finding: Finding, trouble: Trouble) -> bool:
     claim = finding.claim
     if claim.depth is Depth.ADVICE or claim.topic is Topic.OLD_RECORD:
+        return False
+    if trouble.kind is TroubleKind.REPLICATION and not finding.resource:  # it tells a promotion, and nothing failed
         return False
     if claim.topic is Topic.HELD_BACK:  # its chain of reasons may have the change, and none costs quorum
         return not (claim.includes_quorum or any(part.aspect is Aspect.CHANGED for part in finding.parts))
