@@ -13,6 +13,7 @@ PERIODIC_REPORT = 60 * SECOND  # the controller reports a high load, and a logge
 COLLECTION_DURATION = 600 * SECOND  # between the ends of logs that were gathered together
 RECORDS_ACROSS_ZONES = 10 * SECOND  # between two records of one operation, apart from their zones
 MAX_ZONE_OFFSET = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known
+OFFSET_HOLDS_FOR = 2 * 86_400 * SECOND  # summer time may have begun or ended since an older time was printed
 LARGE_CLOCK_SKEW = 120 * SECOND  # between the lines of two nodes about one operation, if their clocks differ
 LOGGING_AFTER_STOP = 60 * SECOND  # a node keeps logging for a while after its cluster stopped or its shutdown began
 FIRST_PLAUSIBLE_TIME = 1_072_915_200 * SECOND  # 2004; a clock without its battery starts in 1970, 1980 or 2000

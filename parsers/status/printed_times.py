@@ -10,8 +10,9 @@ import re
 from datetime import datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
 
+from ha_report.cluster.time_tolerances import OFFSET_HOLDS_FOR
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.times import MONTH_NAMES, SECOND, microseconds
+from ha_report.times import MONTH_NAMES, microseconds
 from parsers.text.dates import latest_date, offset_s
 
 # The weekday is not read, as it is often wrong where somebody changed the dates.
@@ -22,7 +23,6 @@ _TIME_WITH_OFFSET = lazy_compile(
     r"""(?:(?:last-(?:rc-change|run|failed|successful)|last_updated|completed)=["']|last updated | at )"""
     r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)(?:\.\d{1,9})?(?: (?=[+-]))?(Z|[+-]\d\d:\d\d)"
 )
-_OFFSET_HOLDS_FOR = 2 * 86_400 * SECOND
 
 UNIT_MS = {"d": 86_400_000, "h": 3_600_000, "m": 60_000, "min": 60_000, "s": 1000, "ms": 1}
 DURATION = lazy_compile(r"(\d{1,9}(?:\.\d{1,9})?)\s*(ms|min|[dhms])(?![a-z])")
@@ -57,7 +57,7 @@ def offset_in_status(text: str) -> PrintedOffset | None:
     printed, offset = max(times)
     printed_us, status_us = read_time(printed, timezone.utc), latest_date(text)
     age_us = status_us - printed_us if status_us and printed_us else 0
-    return PrintedOffset(offset_s(offset), is_recent=age_us <= _OFFSET_HOLDS_FOR)
+    return PrintedOffset(offset_s(offset), is_recent=age_us <= OFFSET_HOLDS_FOR)
 
 
 def epoch_us(text: str | None) -> int | None:
