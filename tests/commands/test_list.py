@@ -109,6 +109,7 @@ def test_a_trouble_after_a_settled_time_is_a_new_incident(incidents, tmp_path):
     lines = [result(begin + after, *step) for begin in range(400, 3200, 400) for after, *step in steps]
     assert [it["response"] for it in incidents(*lines)] == ["restarted it on red"] * 7
     assert "The files show 7 incidents" in run("show", tmp_path).stdout
+    assert "list shows all 7" in run("show", tmp_path, "--all").stdout
 
 
 DELAY = "Delaying 'reboot' action targeting blue using st for 15s | timeout=60s requested_delay=0s base=15s max=15s"

@@ -18,7 +18,12 @@ pytestmark = pytest.mark.bulk
 def test_what_was_unpacked_goes_with_the_program(tmp_path, number):
     command = [sys.executable, "-m", "ha_report", "show", "-"]
     with subprocess.Popen(
-        command, env=os.environ | {"TMPDIR": str(tmp_path)}, stdin=subprocess.PIPE, stderr=subprocess.PIPE, text=True
+        command,
+        env=os.environ | {"TMPDIR": str(tmp_path)},
+        stdin=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        text=True,
+        preexec_fn=lambda: signal.signal(number, signal.SIG_DFL),  # noqa: PLW1509 - a background job ignores some
     ) as running:
         until = time.monotonic() + 300
         while not list(tmp_path.glob("*/*")) and time.monotonic() < until:  # what comes is being kept

@@ -2,8 +2,10 @@
 
 from ha_report.content.answer.plan import AccountSteps, plan_of
 from ha_report.diagnosis.advice import Command
+from ha_report.diagnosis.checks.fence_winner import delay_advice
 from ha_report.results.finding import Basis, Claim, Finding, Topic
 from reports.findings.planned_steps import steps_in
+from tests.support.timed_logs import logs
 
 STATUS = Command("crm_mon -1rf")
 
@@ -94,3 +96,17 @@ def test_a_lost_node_is_checked_before_it_is_started_although_another_finding_na
     lost = Finding(node="a", remedy=remedy, restore=start, claim=Claim(Topic.LOST_NODE, basis=Basis.NONE))
     plan = plan_of([lost, failure("b")], (), AccountSteps())
     assert [step.sentence for step in plan if step.kind == "restore"][:3] == [remedy[0], start[0], remedy[4]]
+
+
+def test_two_nodes_without_a_delay_are_advised_a_random_one(tmp_path):
+    configuration = [
+        "node 1: node01",
+        "node 2: node02",
+        "primitive fence stonith:fence_ipmilan",
+        "primitive web ocf:heartbeat:Dummy",
+        "property stonith-enabled=true",
+    ]
+    with logs(tmp_path, {"crm.txt": configuration}) as data:
+        sentence, *steps = delay_advice(data)
+    assert sentence.startswith("Add a random delay")
+    assert "pcmk_delay_max" in " ".join(steps)
