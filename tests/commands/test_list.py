@@ -109,7 +109,15 @@ def test_a_trouble_after_a_settled_time_is_a_new_incident(incidents, tmp_path):
     lines = [result(begin + after, *step) for begin in range(400, 3200, 400) for after, *step in steps]
     assert [it["response"] for it in incidents(*lines)] == ["restarted it on red"] * 7
     assert "The files show 7 incidents" in run("show", tmp_path).stdout
-    assert "list shows all 7" in run("show", tmp_path, "--all").stdout
+
+
+def test_the_full_view_of_many_incidents_points_to_the_list(incidents, tmp_path):
+    steps = (0, "monitor", "not running"), (1, "stop", "ok"), (2, "start", "ok")
+    lines = [
+        result(400 + after, *step).replace("T02:", f"T{hour:02}:") for hour in range(2, 24) for after, *step in steps
+    ]
+    assert len(incidents(*lines)) == 22
+    assert "list shows all 22" in run("show", tmp_path, "--all").stdout
 
 
 DELAY = "Delaying 'reboot' action targeting blue using st for 15s | timeout=60s requested_delay=0s base=15s max=15s"
