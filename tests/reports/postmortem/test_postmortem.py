@@ -10,11 +10,12 @@ from ha_report import demo
 from ha_report.content.build_report import build_report
 from ha_report.content.postmortem.blocks import MAX_ITEMS, ListItem, bullets
 from ha_report.content.postmortem.build_postmortem import postmortem_of
+from ha_report.content.postmortem.internal_details import _without_sudo_line
 from ha_report.history.time_bounds import Bounds
 from ha_report.results.finding import Aspect, Basis, Claim, Part
 from ha_report.wording.times import for_how_long
 from reports.incident_list.account_rows import MAX_LINKS
-from reports.incident_list.entry_texts import phase_texts
+from reports.incident_list.entry_texts import downtime_text, phase_texts
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
 from tests.reports.sample_data import NO_ROUTE, VERSION, nic_none, quiet
@@ -284,3 +285,19 @@ def test_services_that_all_run_again_are_not_listed_in_part(sections, tmp_path):
     state = sections(FAILOVER[:3])["Last known state"]
     assert "2 of 2 resources running" in state
     assert "Still running" not in state
+
+
+@pytest.mark.parametrize(
+    ("text", "described"),
+    [
+        ("mira : TTY=pts/0 ; PWD=/home/mira ; USER=root ; COMMAND=/usr/bin/reboot", "[a request to run reboot]"),
+        ("pam_unix(sudo:session): session opened for user root by mira(uid=1000)", "[a use of sudo]"),
+    ],
+)
+def test_a_line_of_sudo_is_described_without_the_person(text, described):
+    assert _without_sudo_line(text) == described
+
+
+def test_maintenance_has_no_downtime_but_is_not_monitored(nic):
+    entry = nic.main_incident._replace(downtimes=(), is_maintenance=True)
+    assert downtime_text(entry) == "not monitored"
