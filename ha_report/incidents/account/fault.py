@@ -19,7 +19,6 @@ from ha_report.times import microseconds
 _LOSSES_OF_CONTACT = (
     FactKind.LINK_DOWN, FactKind.PING_LOST, FactKind.HUNG, FactKind.DAEMON_DIED, FactKind.SPLIT, FactKind.ABSENT,
 )  # fmt: skip
-_MERITS = -2  # the fields of `_weakness` before those that only settle a tie
 _FENCINGS = (FactKind.FENCING_REQUESTED, FactKind.FENCED, FactKind.FENCING_CONFIRMED)
 
 
@@ -78,11 +77,11 @@ def explanatory_findings(findings: Sequence[Finding]) -> list[Finding]:
         if finding.severity == "error" or finding.claim.depth < Depth.QUOTATION
         if not finding.claim.is_about_future and finding.claim.topic is not Topic.MISSING_DATA
     ]
-    return sorted(explanatory, key=_weakness)
+    return sorted(explanatory, key=lambda finding: (_weakness(finding), _order_in_time(finding)))
 
 
 def _weakness(finding: Finding) -> tuple[int, ...]:
-    """Prefer an error, a failure to a setting, what keeps a service down, the surer cause, and the earlier trouble."""
+    """Prefer an error, a failure to a setting, what keeps a service down, and the surer cause."""
     return (
         SEVERITIES.index(finding.severity),
         finding.claim.topic is Topic.HELD_BACK,
@@ -91,18 +90,23 @@ def _weakness(finding: Finding) -> tuple[int, ...]:
         finding.basis is Basis.NONE,
         finding.basis is Basis.NONE and not finding.claim.facts,  # it only stands near the trouble
         rank_of(finding.confidence),
-        microseconds(finding.time) if finding.time else END_OF_TIME,
-        finding.claim.number or 0,
     )
+
+
+def _order_in_time(finding: Finding) -> tuple[int, int]:
+    return microseconds(finding.time) if finding.time else END_OF_TIME, finding.claim.number or 0
 
 
 def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Finding | None:
     """Return the best of an incident's findings that explains how it began, or else the finding that caused that."""
     candidates = [each for each in explanatory_findings(findings) if is_about_fault(data, incident, each)]
-    equals = [each for each in candidates if _weakness(each)[:_MERITS] == _weakness(candidates[0])[:_MERITS]]
+    if not candidates:
+        return None
+    best = _weakness(candidates[0])
+    equals = (each for each in candidates if _weakness(each) == best)
     # Of faults that came together, that which cost a node did the harm.
-    fault = next((each for each in equals if involves_node_loss(data, each)), next(iter(equals), None))
-    return fault and root_of(fault, findings)
+    fault = next((each for each in equals if involves_node_loss(data, each)), candidates[0])
+    return root_of(fault, findings)
 
 
 def root_of(finding: Finding, findings: Sequence[Finding]) -> Finding:
