@@ -13,7 +13,7 @@ from ha_report.times import TimeWord, microseconds
 from ha_report.translation import Phrase, with_words
 from ha_report.wording.elision import elide_middle
 from reports.findings.labelled_parts import LABELS, LabelledParts, parts_not_in_proof
-from reports.summary.answer_data import Headline
+from reports.summary.answer_data import Headline, finding_of
 from reports.summary.summary_data import Summary
 
 MOST_CLUES = 12
@@ -62,7 +62,7 @@ def _is_shown(clue: Clue, shown: Collection[Evidence]) -> bool:
 def parts_beside_proof(subject: Finding | Headline, summary: Summary) -> list[LabelledParts]:
     """Return the explanation and the clues for a page, which also shows the deciding line."""
     deciding = summary.proof(subject.evidence).deciding
-    finding = subject.finding if isinstance(subject, Headline) else subject
+    finding = finding_of(subject)
     return with_clues(parts_not_in_proof(subject, summary), finding, shown=deciding)
 
 

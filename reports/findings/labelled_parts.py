@@ -10,7 +10,7 @@ from ha_report.incidents.account.model import AccountLink
 from ha_report.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase, with_words, words_in
 from ha_report.wording.elision import elide_around_error
-from reports.summary.answer_data import Headline
+from reports.summary.answer_data import Headline, finding_of
 from reports.summary.summary_data import Summary
 
 LONGEST_TITLE = 140  # characters: two lines of a terminal, or of the page on a laptop
@@ -43,7 +43,7 @@ class LabelledParts(NamedTuple):
 
 def labelled_parts(subject: Finding | Headline) -> list[LabelledParts]:
     """Return the explanation of a finding or a headline by label; without parts, all of it is the cause."""
-    finding = subject.finding if isinstance(subject, Headline) else subject
+    finding = finding_of(subject)
     if isinstance(subject, Headline) and subject.is_healthy and finding is None and subject.cause:
         return [LabelledParts(Aspect.CAUSE, Phrase("Details"), (Part(Aspect.CAUSE, subject.cause),))]
     if finding and finding.parts:

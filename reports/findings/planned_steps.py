@@ -7,6 +7,8 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.results.finding import Finding, Topic
 from ha_report.translation import Phrase
 
+SHELLS = ("crm", "pcs")
+CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes
 CLEANUP_COMMAND = lazy_compile(r"\b(?:cleanup|refresh|crm_failcount)\b")
 _STATUS_COMMAND = "$ crm_mon -1"
 # The default sentence for a verification command, by the command's prefix.

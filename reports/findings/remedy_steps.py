@@ -8,7 +8,7 @@ from typing import NamedTuple, Protocol, cast
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.results.finding import Finding
 from ha_report.translation import Phrase
-from reports.findings.planned_steps import CLEANUP_COMMAND, PlannedStep, planned_steps, steps_in
+from reports.findings.planned_steps import CLEANUP_COMMAND, CLUSTER_TOOLS, SHELLS, PlannedStep, planned_steps, steps_in
 from reports.text.formatting import list_text
 
 EFFECTS = {
@@ -26,7 +26,6 @@ HEADINGS = {
 }
 REJOIN_HEADING = Phrase("To rejoin the cluster")
 FURTHER_STEPS_HEADING = Phrase("Further steps")
-SHELLS = ("crm", "pcs")
 MILD_EFFECTS = ("reads", "side effects", "changes")  # a command with any other effect is preceded by a warning
 # Words that commands have in place of a value that the files do not show.
 PLACEHOLDERS = frozenset({
@@ -39,7 +38,6 @@ PLACEHOLDERS = frozenset({
 UPPER_CASE_ARGUMENT = lazy_compile(
     r"""'[^']*'|"[^"]*"|(?:(?<=[ =,@])|(?<=ADDRESS/)|(?<=NETWORK/)|(?<=IP/)|(?<=:))(?!SID SYSTEM_ID)([A-Z_]+)(?![\w=.-])"""
 )
-CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes
 NAME = lazy_compile(r"[\w.-]+")
 NETWORK_CLIENTS = (
     "curl",

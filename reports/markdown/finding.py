@@ -11,7 +11,7 @@ from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, parts_not_in_account
 from reports.findings.remedy_steps import MILD_EFFECTS, RemedyStep, StepCommand, group_under_headings, numbered_steps
 from reports.markdown.escaping import code_block, escaped, shortened
-from reports.summary.answer_data import Headline
+from reports.summary.answer_data import Headline, finding_of
 from reports.text.control_characters import one_line
 from reports.text.language import Language
 
@@ -46,7 +46,7 @@ def explanation_blocks(
 ) -> Iterator[list[str]]:
     """Yield the lines of each part of an explanation, without what is in `printed` or in the `account`."""
     own_parts = parts_not_in_account(labelled_parts(subject), account)
-    finding = subject.finding if isinstance(subject, Headline) else subject
+    finding = finding_of(subject)
     for labelled in with_clues(own_parts, finding):
         label = f"**{prose(labelled.label, say)}:**"
         if labelled.aspect is Aspect.SAID:

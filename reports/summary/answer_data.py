@@ -85,3 +85,8 @@ class Answer(NamedTuple):
     def leading_finding(self) -> Finding | None:
         """The headline's finding.  If no rule explains the fault, that on what came of it."""
         return self.headline.finding or next((sequel.finding for sequel in self.sequels), None)
+
+
+def finding_of(subject: Headline | Finding) -> Finding | None:
+    """Return the finding behind a headline, or the finding itself."""
+    return subject.finding if isinstance(subject, Headline) else subject

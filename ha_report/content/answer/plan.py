@@ -5,7 +5,7 @@ from itertools import chain, dropwhile, takewhile
 from typing import NamedTuple
 
 from ha_report.results.finding import Basis, Finding, Topic
-from reports.findings.planned_steps import PlannedStep, planned_steps
+from reports.findings.planned_steps import CLUSTER_TOOLS, PlannedStep, planned_steps
 
 _MAX_FINDINGS_TO_FIX = 6  # an incident can have hundreds; all of them have their say in restoring the service
 
@@ -155,7 +155,7 @@ def _only_reads(step: PlannedStep) -> bool:
 
 
 def _runs_anywhere(command: str) -> bool:
-    return getattr(command, "tool", None) in ("pacemaker", "crm", "pcs")
+    return getattr(command, "tool", None) in CLUSTER_TOOLS
 
 
 def _each_once(steps: Iterable[PlannedStep]) -> list[PlannedStep]:
