@@ -56,14 +56,15 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     }
     records = corrected_records(readings.records, readings.events)
     failed = list(failed_operations(records, agents, recovery_times(events_by_time)))
+    views = views_of_cluster(snapshots)
     data = ClusterData(
         sources=sources,
         event_rows=sorted(attribute_agent_lines(readings.events, agents), key=_event_sort_key),
         failed_operations=failed,
-        cluster=_cluster_facts(views_of_cluster(snapshots), events_by_time, readings.programs),
+        cluster=_cluster_facts(views, events_by_time, readings.programs),
         nodes=[],
         resources=[],
-        fail_counts=_last_fail_counts(views_of_cluster(snapshots)),
+        fail_counts=_last_fail_counts(views),
         attributes={},
         snapshots=snapshots,
         inputs=readings.inputs,

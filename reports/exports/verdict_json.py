@@ -22,7 +22,8 @@ def render(summary: Summary) -> str:
     summary = summary.in_local_time
     answer, leading = summary.answer, summary.answer.leading_finding
     steps = [step for step in numbered(answer.plan, summary.node_names) if step.kind != "verify"]
-    first = [step for step in steps if step.kind != "fix" or step in first_steps(steps)]
+    opening = first_steps(steps)
+    first = [step for step in steps if step.kind != "fix" or step in opening]
     shown = sorted(
         [*first, *(step for step in steps if step not in first)][: max(len(first), MAX_ITEMS)], key=steps.index
     )
