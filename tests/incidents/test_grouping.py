@@ -9,6 +9,7 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from ha_report.facts.model import FactKind
 from ha_report.incidents.all_incidents import incidents_of
+from tests.incidents.pacemaker_lines import idle, plan, result, said
 from tests.support.timed_logs import line, logs, write
 
 pytestmark = pytest.mark.bulk
@@ -22,22 +23,6 @@ Node List:
   * Online: [ blue red ]
 
 Full List of Resources:"""
-
-
-def said(second, text, daemon="controld", node="blue"):
-    return line(second, f"pacemaker-{daemon}[9]:  notice: {text}", node)
-
-
-def idle(second):
-    return said(second, "State transition S_TRANSITION_ENGINE -> S_IDLE")
-
-
-def result(second, operation, outcome="ok", name="shop", node="blue"):
-    return said(second, f"Result of {operation} operation for {name} on {node}: {outcome}", node=node)
-
-
-def plan(second, text):
-    return said(second, f"Actions: {text}", "schedulerd")
 
 
 def failover(second):
