@@ -41,9 +41,8 @@ class Access:
     sudo: bool = False
     environment: Mapping[str, str] = field(default_factory=dict)  # for a password
     addresses: Mapping[str, str] = field(default_factory=dict)  # of remote nodes, for names that do not resolve
-    lost_nodes: frozenset[str] = (
-        frozenset()
-    )  # that the cluster has lost or is about to fence: nobody waits long for them
+    # The cluster has lost these or is about to fence them, so nobody waits long for them.
+    lost_nodes: frozenset[str] = frozenset()
     idle_factor: int = IDLE_TIMEOUT_FACTOR
 
     def for_node(self, node: str | None) -> "Access":

@@ -116,7 +116,6 @@ LOG_REACHES_FAILURE = 60 * SECOND  # a log that ends this shortly before a failu
 STATUS_AFTER_INCIDENT = 30 * SECOND  # a snapshot this soon after the last event shows how the incident ended
 PROBLEMS_TOGETHER = 600 * SECOND  # problems this close belong together
 PLAN_REPEATED = 60 * SECOND  # the scheduler plans again after each change, until the action is done
-USUAL_AGENT_RUN = 10 * SECOND  # an agent logs its errors during the operation, which seldom takes longer
 LONG_AGO = 24 * 3600 * SECOND  # a finding this long before the end of the logs is history
 CURRENT_MESSAGE = 60 * SECOND  # `status` quotes an unknown error that is at most this old
 AROUND_INCIDENT = 10 * SECOND  # shown before and after an incident

@@ -11,7 +11,7 @@ from ha_report.evidence.statements import (
     is_addition,
     is_clients_complaint,
     reports_crash,
-    without_header,
+    without_redis_header,
 )
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.logs.lines.message_clarity import Clarity, clarity
@@ -36,7 +36,7 @@ _MAX_LINES = 8  # of a message: its first and its last ones
 
 def clue_of(message: LogMessage) -> Clue:
     """Return a message in one line, without the frames of a stack trace."""
-    texts = _END_OF_REPORT.split(without_header(message.text), maxsplit=1)[0].split("\n")
+    texts = _END_OF_REPORT.split(without_redis_header(message.text), maxsplit=1)[0].split("\n")
     kept = [0, *(index for index in range(1, len(texts)) if not _is_frame(texts[index - 1], texts[index]))]
     del kept[_MAX_LINES // 2 : -_MAX_LINES // 2]
     pieces = []

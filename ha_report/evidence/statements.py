@@ -60,7 +60,7 @@ def is_addition(message: LogMessage) -> bool:
     return _field_of(message) is not None
 
 
-def without_header(text: str) -> str:
+def without_redis_header(text: str) -> str:
     """Return a message without the process and time that Redis writes before it."""
     header = _REDIS_HEADER.match(text)
     return text[header.start("mark") :] if header else text

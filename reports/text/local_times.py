@@ -10,12 +10,8 @@ from ha_report.translation import with_words
 
 T = TypeVar("T")
 
-_UNCONVERTED_FIELDS = (
-    "events",
-    "copies",
-    "placement",
-    "downtime",
-)  # of a report: large, and their times are not displayed
+# These fields of a report are large, and their times are not displayed.
+_UNCONVERTED_FIELDS = ("events", "copies", "placement", "downtime")
 
 
 def in_zone(data: T, zone: tzinfo) -> T:

@@ -1,1 +1,1 @@
-"""Builds the one answer that all outputs show.  Start at `choose_subject` and `answer_on`."""
+"""Builds the one answer that all outputs show.  Start at `choose_subject` and `whole_answer`."""

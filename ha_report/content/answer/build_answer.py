@@ -56,10 +56,8 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         warnings = data_at_risk.warnings_for(data, subject.incident)
         texts = (data_at_risk.text_beside(answer.headline.sentence, warning) for warning in warnings)
         answer = answer._replace(data_warnings=tuple(texts))
-        extra, has_lost_writes = (
-            AccountSteps(data_at_risk.saving_steps(data)),
-            data_at_risk.tells_of_lost_writes(warnings),
-        )
+        extra = AccountSteps(saving=data_at_risk.saving_steps(data))
+        has_lost_writes = data_at_risk.tells_of_lost_writes(warnings)
     if subject.incident:
         account = account_of(data, subject.incident, subject.findings, course_of(data, subject.incident))
         tells_of_replicas = has_lost_writes or any(each.claim.is_about_replicas for each in answer.findings)

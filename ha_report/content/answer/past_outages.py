@@ -65,7 +65,7 @@ def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) 
     own = [outage for outage in outages if outage.service == longest.service]
     words = {
         "names": longest.service,
-        "length": including_planned_stop(for_how_long(total_length(outage.length for outage in own)), own),
+        "length": _including_planned_stop(for_how_long(total_length(outage.length for outage in own)), own),
         "time": time_formatter(data)(down_us),
     }
     # The list dates an incident by its first trouble.  Another time for its beginning would seem to contradict that.
@@ -82,7 +82,7 @@ def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) 
     return Phrase("{what}; also {names}", what=text, names=list_text(names[1:])) if names[1:] else text
 
 
-def including_planned_stop(length: str, outages: Sequence[ServiceOutage]) -> str:
+def _including_planned_stop(length: str, outages: Sequence[ServiceOutage]) -> str:
     """Return the words for the length of outages, with a remark if a part of it was planned."""
     if length and any(outage.includes_planned_stop for outage in outages):
         return Phrase("{time} (including a planned stop)", time=length)

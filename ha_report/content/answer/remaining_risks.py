@@ -1,4 +1,4 @@
-"""Builds the extra lines of the first screen: what still runs, which redundancy is lost, and further causes."""
+"""Builds the extra lines of the first screen: what still runs, and which redundancy is lost."""
 
 from collections.abc import Iterator
 
