@@ -124,7 +124,7 @@ def render(
         logs=logs,
         markdown=as_markdown,
         postmortem_markdown=partial(text_of, say=language_of(language)),
-        ticket_of=lambda tab: ticket.render(report.on_tab(tab), language),
+        ticket_of=lambda tab: ticket.text_of(report.on_tab(tab), language_of(language)),
         strip=strip_marks(report) if report.tabs else [],
         first_screen=first_screen,
         banner_of=banner_of,

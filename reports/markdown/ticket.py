@@ -34,7 +34,11 @@ MIN_SECTIONS_BUDGET = 4_000  # bytes that are left for the sections, however lon
 
 def render(report: Report, language: str = "en") -> str:
     """Return the text of report.md."""
-    report, say = report.in_local_time, language_of(language)
+    return text_of(report.in_local_time, language_of(language))
+
+
+def text_of(report: Report, say: Language) -> str:
+    """Return the ticket for a report whose times are already local."""
     folder = common_folder([entry.path for entry in report.inputs])
     origin = say(
         "Window: {window}. Made by ha-report {version}.", window=window_text(report.window), version=report.version
