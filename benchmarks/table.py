@@ -1,6 +1,6 @@
 """Compares the times of the same commands in this checkout and in earlier commits.
 
-python benchmarks/table.py b8b0195a
+python benchmarks/table.py 481c963c
 python benchmarks/table.py HEAD --quick
 python benchmarks/table.py HEAD --only small,debug
 python benchmarks/table.py --only packages        what each package of the extra `fast` saves
@@ -24,15 +24,17 @@ from checkouts import GB, HERE, MB, PACKAGES, PACKED, PROGRAM, Table, print_row,
 from measure import ROOT
 
 DEMO = ROOT / "ha_report/demo/nic"
+SHARED = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared").resolve()
+NIGHT = SHARED / "field/night/15-whole-period/in"
 FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal", "lzma_mt", "stringzilla")
 ANCHORS = "from parsers.logs.message_matching import pattern_table; print(b'\\n'.join(pattern_table()[0]).decode())"
-NO_SLOWER = "1.05"  # the goal, as a ratio to the earlier commit; lower goals refer to b8b0195a
+NO_SLOWER = "1.05"  # the goal, as a ratio to the earlier commit; lower goals refer to 481c963c
 WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--timezone", "UTC")
 
 
 def syslog(table: Table) -> None:
     """A machine's log with few lines of the cluster."""
-    table.row(f"{table.named(GB)} of syslog", "0.75", table.measure(table.report(table.log("syslog", GB)), 3))
+    table.row(f"{table.named(GB)} of syslog", NO_SLOWER, table.measure(table.report(table.log("syslog", GB)), 3))
 
 
 def parallel(table: Table) -> None:
@@ -54,14 +56,22 @@ def parallel(table: Table) -> None:
 def small(table: Table) -> None:
     """The sample incident."""
     table.row("a small bundle", NO_SLOWER, table.measure(table.report(DEMO), 5))
-    table.row("the same, `show`", "0.9", table.measure(table.shown(DEMO), 5))
+    table.row("the same, `show`", "0.95", table.measure(table.shown(DEMO), 5))
+
+
+def night(table: Table) -> None:
+    """A lab's bundle with twelve incidents, which is not in the repository."""
+    if NIGHT.exists():
+        table.row("a night with twelve incidents, `show`", "0.80", table.measure(table.shown(NIGHT), 5))
+    else:
+        print(f"The row `night` is skipped: {NIGHT} is missing (see HA_REPORT_TEST_DATA).", file=sys.stderr)
 
 
 def read_only(table: Table) -> None:
     """The sample incident, from an installed wheel.  With -B nothing is cached in it, even by root."""
     interpreter, *arguments = table.report(DEMO)
     costs = table.measure([interpreter, "-B", *arguments], 5, roots=table.installations())
-    table.row("a small bundle, from a read-only installation", "0.75", costs)
+    table.row("a small bundle, from a read-only installation", NO_SLOWER, costs)
 
 
 def short_outputs(table: Table) -> None:
@@ -198,7 +208,7 @@ def packages(table):
         )
 
 
-QUICK = (small, syslog, dense, failures)
+QUICK = (small, night, syslog, dense, failures)
 USUAL = (
     *QUICK,
     read_only,
